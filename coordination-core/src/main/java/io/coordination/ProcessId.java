@@ -52,6 +52,17 @@ public record ProcessId(String nodeId, long incarnation) implements Comparable<P
         return new ProcessId(text.substring(0, Math.max(0, slash)), Long.parseLong(text.substring(slash + 1)));
     }
 
+    // Written out, as that is faster, and each message looks up several processes
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ProcessId id && incarnation == id.incarnation && nodeId.equals(id.nodeId);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * nodeId.hashCode() + Long.hashCode(incarnation);
+    }
+
     @Override
     public int compareTo(ProcessId other) {
         int byNode = nodeId.compareTo(other.nodeId);

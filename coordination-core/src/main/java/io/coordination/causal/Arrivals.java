@@ -52,12 +52,12 @@ record Arrivals(
         boolean wasAskedFor = log.asked > 0;
         log.add(message);
         processes.hasNewMessage(now);
-        if (from.equals(log.sender)) {
+        if (from.equals(log.sender) && !processes.reachesAll(log)) {
             transmissions.relay(message);
         }
         long before = log.delivered();
         if (isJoined) {
-            deliveries.advance(log.sender, now);
+            deliveries.advance(rules.sender(message.id()), now);
         }
         if (wasAskedFor) {
             outlet.tell(observer -> observer.repaired(message.id()));

@@ -122,6 +122,7 @@ final class Broadcast {
             return;
         }
         remote.linked = true;
+        processes.mayLackLinks();
         remote.waitedFor = true;
         remote.lastProgressAt = now;
         remote.heardAt = now;
@@ -148,6 +149,7 @@ final class Broadcast {
     }
 
     private @Nullable RemoteProcess remote(ProcessId process, long now) {
+        processes.hasChanged();
         RemoteProcess remote = processes.remotes.get(process);
         if (remote == null) {
             if (processes.logOf(process) == null) {
@@ -162,11 +164,17 @@ final class Broadcast {
 
     // ---- messages of other processes
 
-    void received(ProcessId from, SyncMessage message, long now) {
+    void received(ProcessId from, List<SyncMessage> messages, long now) {
         RemoteProcess remote = processes.remotes.get(from);
         if (remote != null) {
             remote.heardAt = now;
         }
+        for (SyncMessage message : messages) {
+            received(from, message, now);
+        }
+    }
+
+    private void received(ProcessId from, SyncMessage message, long now) {
         if (message instanceof Published published) {
             arrivals.take(from, published, joining.isJoined(), now);
         } else if (message instanceof Digest digest) {
@@ -200,6 +208,9 @@ final class Broadcast {
         }
         boolean wasJoined = remote.isJoined();
         List<Progress> further = remote.heard(digest, processes.self, now);
+        if (!wasJoined || remote.hasLostLink) {
+            processes.mayLackLinks();
+        }
         if (remote.isJoined() && !wasJoined) {
             cutRequests.hasBegun(from);
             membership.replaced(from);

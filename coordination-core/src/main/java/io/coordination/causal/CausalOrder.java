@@ -20,9 +20,8 @@ final class CausalOrder<K> {
 
     /** Delivers what can be delivered, now that a sender has a new message. */
     void advance(K sender, Senders<K> senders) {
-        Queue<K> due = new ArrayDeque<>();
-        due.add(sender);
-        for (K next = due.poll(); next != null; next = due.poll()) {
+        Queue<K> due = new ArrayDeque<>(0);
+        for (K next = sender; next != null; next = due.poll()) {
             while (senders.hasNext(next)) {
                 K before = senders.waitsFor(next);
                 if (before != null) {
@@ -31,7 +30,9 @@ final class CausalOrder<K> {
                     break;
                 }
                 senders.deliver(next);
-                due.addAll(removeWaitingFor(next));
+                if (!waiting.isEmpty()) {
+                    due.addAll(removeWaitingFor(next));
+                }
             }
         }
     }

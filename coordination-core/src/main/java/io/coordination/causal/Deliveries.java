@@ -5,10 +5,9 @@ import io.coordination.causal.SyncMessage.Published;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Delivers messages to the subscribers of this process in causal order, and notes which ones they have handled. */
@@ -26,8 +25,9 @@ final class Deliveries implements CausalOrder.Senders<ProcessId> {
     private final Deque<UnhandledMessage> unhandled = new ArrayDeque<>();
 
     /** The senders of messages that were delivered since this process published last. */
-    private final SortedSet<ProcessId> news = new TreeSet<>();
+    private final Set<ProcessId> news = new LinkedHashSet<>();
 
+    private @Nullable SenderLog lastNews;
     private long now;
 
     Deliveries(
@@ -47,6 +47,9 @@ final class Deliveries implements CausalOrder.Senders<ProcessId> {
 
     /** The messages before the next own one, without those before the last own one. */
     List<MessageId> dependencies() {
+        if (news.isEmpty()) {
+            return List.of();
+        }
         List<MessageId> dependencies = new ArrayList<>();
         for (ProcessId sender : news) {
             // Also of senders that are over: processes that were cut off may not know of their messages
@@ -56,6 +59,7 @@ final class Deliveries implements CausalOrder.Senders<ProcessId> {
             }
         }
         news.clear();
+        lastNews = null;
         return dependencies;
     }
 
@@ -124,8 +128,9 @@ final class Deliveries implements CausalOrder.Senders<ProcessId> {
         if (log.delivered() == 1) {
             stability.hasNewSender();
         }
-        if (log != processes.own) {
+        if (log != processes.own && log != lastNews) {
             news.add(sender);
+            lastNews = log;
         }
         UnhandledMessage next = new UnhandledMessage(log, message, clock);
         unhandled.add(next);
@@ -137,20 +142,22 @@ final class Deliveries implements CausalOrder.Senders<ProcessId> {
     }
 
     private VectorClock clock(SenderLog log, Published message) {
-        VectorClock clock = log.clock();
+        VectorClock clock = log.clock().with(log.name, message.id().number());
         for (MessageId dependency : message.dependencies()) {
             SenderLog before = processes.log(dependency.sender());
-            if (before != null) {
-                clock = clock.with(before.name, dependency.number());
+            if (before != null && before != log) {
+                clock = clock.overwrite(before.name, dependency.number());
             }
         }
-        return clock.with(log.name, message.id().number());
+        return clock;
     }
 
-    /** A subscriber has handled a message. */
-    void handled(UnhandledMessage message, long at) {
+    /** A subscriber has handled these messages. */
+    void handled(List<SubscriberQueue.Delivery> done, long at) {
         now = at;
-        message.subscribers--;
+        for (SubscriberQueue.Delivery delivery : done) {
+            delivery.message.subscribers--;
+        }
         settle();
     }
 
@@ -161,13 +168,16 @@ final class Deliveries implements CausalOrder.Senders<ProcessId> {
             // Another log than before if the sender was over, and had more messages after all
             SenderLog log = processes.log(next.log.sender);
             if (log != null) {
-                Published message = log.get(next.number());
+
                 log.handle(next.number());
-                digests.handled(now);
-                if (message != null && message.guarantee() == Guarantee.HANDLED) {
+                digests.handled(log, now);
+                if (next.published.guarantee() == Guarantee.HANDLED) {
                     digests.confirm(log.sender, now);
                 }
-                stability.update(log);
+                UnhandledMessage after = unhandled.peek();
+                if (after == null || after.subscribers > 0 || after.log != next.log) {
+                    stability.update(log);
+                }
             }
         }
     }

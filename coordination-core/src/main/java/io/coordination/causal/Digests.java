@@ -22,10 +22,9 @@ final class Digests {
     private final KnownProcesses processes;
     private final Outlet outlet;
 
-    /** After so many handled messages a digest is sent at once: their senders may wait for room. */
+    /** After so many handled messages of one sender a digest is sent at once: the sender may wait for room. */
     private final int mostUntold;
 
-    private int untold;
     private long number;
     private long allAt = Alarm.NEVER;
 
@@ -37,8 +36,13 @@ final class Digests {
 
     void sendSoon(long now) {
         if (allAt == Alarm.NEVER) {
-            sendBy(now + SOON);
+            sendBy(now + soon());
         }
+    }
+
+    /** Longer among many processes: each one sends a digest to all, and each digest names all. */
+    private long soon() {
+        return Math.max(SOON, Math.min(RemoteProcess.SILENCE / 2, processes.remotes.size() * SOON / 10));
     }
 
     void sendBy(long nanos) {
@@ -51,8 +55,8 @@ final class Digests {
         outlet.wakeBy(remote.digestAt);
     }
 
-    void handled(long now) {
-        if (++untold >= mostUntold) {
+    void handled(SenderLog log, long now) {
+        if (++log.untold >= mostUntold) {
             sendBy(now);
         } else {
             sendSoon(now);
@@ -72,9 +76,12 @@ final class Digests {
     /** Tells senders that are linked to this process, and not to {@code from}, how far that one is. */
     void passOn(RemoteProcess from, List<Progress> further, long now) {
         for (Progress progress : further) {
+            if (progress.isLinked()) {
+                continue;
+            }
             RemoteProcess sender = processes.remotes.get(progress.process());
             SenderLog log = processes.log(progress.process());
-            if (sender != null && log != null && sender != from && sender.linked && !from.isLinkedTo(sender.process)) {
+            if (sender != null && log != null && sender != from && sender.linked) {
                 sendBy(sender, progress.handled() > 0 && progress.handled() <= log.urgent ? now : now + SOON);
             }
         }
@@ -84,7 +91,7 @@ final class Digests {
         boolean all = allAt <= now;
         if (all) {
             allAt = Alarm.NEVER;
-            untold = 0;
+            processes.logs.values().forEach(log -> log.untold = 0);
         }
         outlet.wakeBy(allAt);
         List<RemoteProcess> due = processes.remotes.values().stream()
@@ -94,7 +101,8 @@ final class Digests {
             boolean isBusy = processes.logs.values().stream().anyMatch(log -> log.handled() < log.delivered());
             for (RemoteProcess remote : due) {
                 long longer = Math.min(LONGEST_PAUSE, Math.max(SHORTEST_PAUSE, 2 * remote.digestPause));
-                remote.digestPause = isBusy ? RemoteProcess.SILENCE / 4 : all ? SHORTEST_PAUSE : longer;
+                remote.digestPause =
+                        isBusy ? Math.max(RemoteProcess.SILENCE / 4, soon()) : all ? SHORTEST_PAUSE : longer;
                 remote.digestAt = now + remote.digestPause;
             }
             send(due, phase);

@@ -112,9 +112,13 @@ final class EffectRunner implements Outlet {
 
     @Override
     public void takeOver(Map<String, byte[]> snapshots, Map<ProcessId, Long> included) {
-        // Later messages may depend on those that wait now by way of skipped ones, which their clocks do not tell
-        queues.addBarriers();
+
         transfers.takeOver(queues.withState(), snapshots, included);
+    }
+
+    @Override
+    public void barrier() {
+        queues.addBarriers();
     }
 
     @Override

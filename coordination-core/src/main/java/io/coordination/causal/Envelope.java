@@ -7,7 +7,6 @@ import io.coordination.channel.MalformedMessageException;
 import io.coordination.channel.WireReader;
 import io.coordination.channel.WireWriter;
 import java.lang.reflect.Type;
-import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,7 +68,7 @@ record Envelope(MessageId id, Body payload, @Nullable String request) {
         Body body = message.payload();
         boolean isPlain = type == Body.class
                 || body.length() < Long.BYTES
-                || ByteBuffer.wrap(body.bytes()).getLong() != MARK;
+                || body.buffer().getLong() != MARK;
         return isPlain ? new Envelope(message.id(), body, null) : new Reader(body).read(message.id());
     }
 

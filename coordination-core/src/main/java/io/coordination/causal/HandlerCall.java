@@ -2,9 +2,11 @@ package io.coordination.causal;
 
 import io.coordination.causal.MessageObserver.DropReason;
 import io.coordination.causal.SyncMessage.Published;
+import io.coordination.channel.Body;
 import io.coordination.runtime.Observers;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,33 +26,38 @@ record HandlerCall(
 
     /** Whether the calling thread is in a handler, of any synchronizer. */
     static boolean isHandling() {
-        return HANDLING.get() != null;
+        return Boolean.TRUE.equals(HANDLING.get());
     }
 
     /** Returns whether the message is handled or given up, and not to be handed over again. */
     <T> boolean call(
-            Subscriber<T> subscriber, UnhandledMessage unhandled, int attempt, @Nullable ClockOrder toPrevious) {
+            Subscriber<T> subscriber,
+            Predicate<Body> otherKinds,
+            UnhandledMessage unhandled,
+            int attempt,
+            @Nullable ClockOrder toPrevious,
+            Stopwatch watch) {
         Published message = unhandled.published;
         MessageId id = message.id();
         Envelope envelope = new Envelope(id, message.payload(), null);
         T payload;
         try {
             envelope = Envelope.open(message, subscriber.type());
-            if (isForAnother(subscriber, envelope.request())) {
+            if (isForAnother(subscriber, envelope.request()) || otherKinds.test(envelope.payload())) {
                 return true;
             }
             @SuppressWarnings("unchecked") // The codec returns what the subscriber has declared
-            T read = (T) payloads.read(envelope.payload().bytes(), subscriber.type());
+            T read = (T) payloads.read(envelope.payload(), subscriber.type());
             payload = read;
         } catch (Throwable unreadable) {
-            giveUp(subscriber, message, envelope, 0, unreadable);
+            giveUp(subscriber, message, envelope, 0, unreadable, watch);
             return true;
         }
         ReceivedMessage<T> received =
                 new ReceivedMessage<>(message.topic(), payload, id, unhandled.clock, attempt, toPrevious);
-        long begun = time.nanos();
+
         Throwable failure = handle(subscriber, received, envelope.id());
-        Duration took = Duration.ofNanos(time.nanos() - begun);
+        Duration took = watch.lap();
         if (failure == null) {
             observers.tell(observer -> observer.handled(subscriber.name(), id, took));
             return true;
@@ -59,7 +66,7 @@ record HandlerCall(
         if (attempt < subscriber.options().attempts()) {
             return false;
         }
-        giveUp(subscriber, message, envelope, attempt, failure);
+        giveUp(subscriber, message, envelope, attempt, failure, watch);
         return true;
     }
 
@@ -72,6 +79,7 @@ record HandlerCall(
     private <T> @Nullable Throwable handle(Subscriber<T> subscriber, ReceivedMessage<T> message, MessageId lasting) {
         Inbox inbox = subscriber.options().inbox();
         HANDLING.set(true);
+
         try {
             if (inbox == null) {
                 subscriber.handler().handle(message);
@@ -83,13 +91,20 @@ record HandlerCall(
         } catch (Throwable failure) {
             return failure;
         } finally {
-            HANDLING.remove();
+            HANDLING.set(false);
         }
     }
 
-    private void giveUp(Subscriber<?> subscriber, Published message, Envelope envelope, int attempts, Throwable cause) {
-        DeadLetter dead =
-                new DeadLetter(subscriber.name(), message.topic(), message.id(), envelope.payload(), attempts, cause);
+    private void giveUp(
+            Subscriber<?> subscriber,
+            Published message,
+            Envelope envelope,
+            int attempts,
+            Throwable cause,
+            Stopwatch watch) {
+        // A copy, as dead letters are kept for long
+        Body payload = Body.of(envelope.payload().bytes());
+        DeadLetter dead = new DeadLetter(subscriber.name(), message.topic(), message.id(), payload, attempts, cause);
         observers.tell(observer -> observer.deadLetter(dead));
         try {
             if (kept != null) {
@@ -98,6 +113,31 @@ record HandlerCall(
             deadLetters.take(dead);
         } catch (Throwable failure) {
             observers.tell(observer -> observer.deadLetterNotTaken(dead, failure));
+        }
+        Duration unused = watch.lap();
+    }
+
+    /** Times calls that follow each other, with one reading of the clock for each. */
+    static final class Stopwatch {
+        private final TimeSource time;
+        private final long start;
+        private long last;
+
+        Stopwatch(TimeSource time) {
+            this.time = time;
+            this.start = time.nanos();
+            this.last = start;
+        }
+
+        Duration lap() {
+            long before = last;
+            last = time.nanos();
+            return Duration.ofNanos(last - before);
+        }
+
+        /** From the start to the end of the last lap. */
+        long nanos() {
+            return last - start;
         }
     }
 }

@@ -196,12 +196,14 @@ final class Joining {
             long skipped = processes.delivered(sender);
             if (phase == Phase.RESYNCING && first <= skipped) {
                 outlet.tell(observer -> observer.skipped(new MessagesSkipped(sender, first, skipped, true)));
+                processes.mayKnow(sender, cut.begin());
             }
         });
         if (!cut.snapshots().isEmpty()) {
             processes.takeOver(cut.delivered());
             deliveries.know(cut.delivered().keySet());
         }
+        outlet.barrier();
         outlet.takeOver(cut.snapshots(), Map.copyOf(processes.ahead()));
     }
 }

@@ -44,6 +44,13 @@ class KnownProcesses {
     private final Map<ProcessId, Long> beforeSkipped = new TreeMap<>();
     private int nameBytes;
 
+    // One message has its sender looked up many times
+    private @Nullable ProcessId lastSender;
+    private @Nullable SenderLog lastLog;
+
+    private boolean areAllBehind;
+    private long changes;
+
     KnownProcesses(ProcessId self) {
         this.self = self;
         this.own = new SenderLog(self);
@@ -53,12 +60,18 @@ class KnownProcesses {
     private void put(SenderLog log) {
         logs.put(log.sender, log);
         logsByHash.put(log.sender, log);
+        lastSender = null;
     }
 
     /** Null if the sender is unknown. */
+    @SuppressWarnings("ReferenceEquality") // An equal id is only looked up again
     @Nullable
     SenderLog log(ProcessId sender) {
-        return logsByHash.get(sender);
+        if (sender != lastSender) {
+            lastSender = sender;
+            lastLog = logsByHash.get(sender);
+        }
+        return lastLog;
     }
 
     /** Adds an unknown sender. Null if there are too many. A sender that was over goes on after its last message. */
@@ -87,7 +100,7 @@ class KnownProcesses {
     /** The last message of a process that has left for good; null if it is not known to have. */
     @Nullable
     Long lastOf(ProcessId sender) {
-        return over.get(sender);
+        return log(sender) != null ? null : over.get(sender);
     }
 
     Map<ProcessId, Long> over() {
@@ -107,6 +120,7 @@ class KnownProcesses {
     void end(SenderLog log) {
         logs.remove(log.sender);
         logsByHash.remove(log.sender);
+        lastSender = null;
         nameBytes -= 3 * log.sender.nodeId().length();
         over.put(log.sender, log.delivered());
         logs.values().forEach(other -> other.without(log.name));
@@ -127,12 +141,22 @@ class KnownProcesses {
     /** The last message of a sender that exists. The digests of a linked sender say what it has sent here. */
     long known(SenderLog log) {
         long known = log.known();
-        if (log != own && !isLinked(log.sender)) {
+        if (log != own && !isLinked(log)) {
             for (RemoteProcess remote : remotes.values()) {
                 known = Math.max(known, remote.progress(log.sender).delivered());
             }
         }
         return known;
+    }
+
+    /** As for the sender, mostly without a look-up. */
+    private boolean isLinked(SenderLog log) {
+        RemoteProcess remote = log.remote;
+        if (remote == null || !remote.linked || !remote.waitedFor) {
+            remote = remotes.get(log.sender);
+            log.remote = remote;
+        }
+        return remote != null && remote.linked;
     }
 
     boolean isLinked(ProcessId process) {
@@ -152,6 +176,14 @@ class KnownProcesses {
     /** This process has skipped messages. Processes that begin later are not given those that happened before them either. */
     void hasSkipped() {
         beforeSkipped.putAll(numbers(SenderLog::delivered));
+    }
+
+    /** Skipped messages of the sender may have depended on these. The clocks of its later messages count them. */
+    void mayKnow(ProcessId sender, Map<ProcessId, Long> messages) {
+        SenderLog log = log(sender);
+        if (log != null) {
+            messages.forEach((other, last) -> log.include(other.toString(), last));
+        }
     }
 
     /** Subscribers have taken over state that contains these messages. */
@@ -196,9 +228,33 @@ class KnownProcesses {
 
     /** There is one more message for everybody to handle. */
     void hasNewMessage(long now) {
-        for (RemoteProcess remote : remotes.values()) {
-            remote.behindSince = Math.min(remote.behindSince, now);
+        if (!areAllBehind) {
+            areAllBehind = true;
+            remotes.values().forEach(remote -> remote.behindSince = Math.min(remote.behindSince, now));
         }
+    }
+
+    /** A process has linked, or sent a digest. */
+    void hasChanged() {
+        areAllBehind = false;
+    }
+
+    /** A process has linked or begun, or has lost a link to another one. */
+    void mayLackLinks() {
+        changes++;
+    }
+
+    /** Whether each process that takes part has a link to this sender, so that its messages need no relay. */
+    boolean reachesAll(SenderLog log) {
+        if (log.reachedAllAt != changes) {
+            for (RemoteProcess to : remotes.values()) {
+                if (to.lacksLinkTo(log.sender)) {
+                    return false;
+                }
+            }
+            log.reachedAllAt = changes;
+        }
+        return true;
     }
 
     /**
@@ -250,10 +306,20 @@ class KnownProcesses {
 
     /** The messages up to this one were handled by everybody who counts. */
     long handledByAll(SenderLog log) {
+        RemoteProcess slowest = log.slowest;
+        if (log != own
+                && slowest != null
+                && slowest.counts()
+                && slowest.progress(log.sender).handledAround() <= log.forgotten()) {
+            // Saves a look at every process for each message
+            return log.forgotten();
+        }
         long least = log.handled();
         for (RemoteProcess remote : remotes.values()) {
-            if (remote.counts()) {
-                least = Math.min(least, remote.progress(log.sender).handledAround());
+            long its = remote.progress(log.sender).handledAround();
+            if (remote.counts() && its <= least) {
+                least = its;
+                log.slowest = remote;
             }
         }
         return least;
@@ -301,9 +367,11 @@ class KnownProcesses {
             deliveredAround = Math.min(deliveredAround, its.delivered());
             handledAround = allSpeakOfAll ? Math.min(handledAround, its.handled()) : handledAround;
         }
+        // Senders that are over count as handled, so the messages before theirs have to as well
+        handledAround = Math.max(handledAround, log.forgotten());
         // The receiver would ask for own messages that are still to be sent to it
         long known = log == own ? Math.max(to.pushed, own.forgotten()) : log.known();
-        Presence presence = isLinked(log.sender) ? Presence.LINKED : Presence.NOT_LINKED;
+        Presence presence = isLinked(log) ? Presence.LINKED : Presence.NOT_LINKED;
         return new Progress(
                 log.sender, presence, known, log.delivered(), log.handled(), deliveredAround, handledAround);
     }

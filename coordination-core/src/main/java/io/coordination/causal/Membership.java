@@ -81,7 +81,13 @@ final class Membership {
             outlet.wakeBy(lookAt);
             return false;
         }
+        boolean stoodStill = now - lookAt > LOOKS_FOR_ROOM;
         lookAt = Alarm.NEVER;
+        if (stoodStill) {
+            // This process reads what has come meanwhile, before it takes others for silent
+            lookForRoom(now);
+            return false;
+        }
         if (!isFull) {
             fullSince = Alarm.NEVER;
         } else if (fullSince == Alarm.NEVER || forgottenThen != processes.own.forgotten()) {
@@ -172,6 +178,7 @@ final class Membership {
             }
         });
         processes.hasSkipped();
+        outlet.barrier();
     }
 
     private void skipped(SenderLog log, long last, boolean handledByOthers) {

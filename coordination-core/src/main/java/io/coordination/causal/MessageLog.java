@@ -11,7 +11,9 @@ final class MessageLog implements MessageObserver {
 
     @Override
     public void published(String topic, MessageId id, int bytes) {
-        log.debug("Published {} to {}, {} bytes", id, topic, bytes);
+        if (log.isDebugEnabled()) {
+            log.debug("Published {} to {}, {} bytes", id, topic, bytes);
+        }
     }
 
     @Override
@@ -26,7 +28,9 @@ final class MessageLog implements MessageObserver {
 
     @Override
     public void handled(String subscriber, MessageId id, Duration took) {
-        log.debug("{} has handled {} in {}", subscriber, id, took);
+        if (log.isDebugEnabled()) {
+            log.debug("{} has handled {} in {}", subscriber, id, took);
+        }
     }
 
     @Override

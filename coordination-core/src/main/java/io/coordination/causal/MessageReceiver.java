@@ -17,19 +17,28 @@ record MessageReceiver(BiConsumer<ProcessId, List<SyncMessage>> receiver) implem
 
     @Override
     public void received(ProcessId from, Body body) throws MalformedMessageException {
-        receiver.accept(from, List.of(SyncReader.read(from, body)));
+        receiver.accept(from, List.of(SyncReader.read(from, toKeep(body, body.length()))));
     }
 
     @Override
     public void received(ProcessId from, List<Body> bodies, Consumer<? super MalformedMessageException> malformed) {
         List<SyncMessage> messages = new ArrayList<>(bodies.size());
+        int bytes = 0;
+        for (Body body : bodies) {
+            bytes += body.length();
+        }
         for (Body body : bodies) {
             try {
-                messages.add(SyncReader.read(from, body));
+                messages.add(SyncReader.read(from, toKeep(body, bytes)));
             } catch (MalformedMessageException e) {
                 malformed.accept(e);
             }
         }
         receiver.accept(from, messages);
+    }
+
+    /** A message keeps the whole array that it came in. So it is copied unless the messages of that array fill most of it. */
+    private static Body toKeep(Body body, int bytesOfAll) {
+        return 4L * bytesOfAll >= 3L * body.array().length ? body : Body.of(body.bytes());
     }
 }

@@ -40,6 +40,12 @@ interface Outlet {
      */
     void takeOver(Map<String, byte[]> snapshots, Map<ProcessId, Long> included);
 
+    /**
+     * Subscribers handle the messages that come from now on after all earlier ones. They may depend on those by way of skipped
+     * messages, which their clocks do not tell.
+     */
+    void barrier();
+
     /** The guarantee is true of own messages up to this one. */
     void confirmed(Guarantee guarantee, long number);
 

@@ -1,6 +1,10 @@
 package io.coordination.causal;
 
+import io.coordination.channel.Body;
 import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Writes payloads as bytes, and reads them as the type that a subscriber has declared. Safe for any thread. */
 public interface PayloadCodec {
@@ -19,4 +23,18 @@ public interface PayloadCodec {
      * @throws Exception if the bytes are not of this type: the message becomes a dead letter
      */
     Object read(byte[] bytes, Type type) throws Exception;
+
+    /** As {@link #read(byte[], Type)}, from a part of an array, which must not be changed. Override it to save a copy. */
+    default Object read(byte[] array, int offset, int length, Type type) throws Exception {
+        return read(length == array.length ? array : Arrays.copyOfRange(array, offset, offset + length), type);
+    }
+
+    /**
+     * Tells two kinds of payload in one topic apart. A subscriber is not given the payloads of another subscriber's kind.
+     *
+     * @return a quick test for payloads that are of the other type and not of the declared one; null if there is none
+     */
+    default @Nullable Predicate<Body> otherKind(Type declared, Type other) {
+        return null;
+    }
 }

@@ -16,7 +16,6 @@ import io.coordination.time.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -69,27 +68,27 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         Body body = payloads.write(topic, payload, SyncMessage.LARGEST_PAYLOAD);
         boolean isInHandler = HandlerCall.isHandling();
         Publication publication = stepper.take(now -> publications.offer(topic, body, options, isInHandler, now));
-        if (!publication.isKept) {
-            await(publication, options);
-            published(publication);
+        if (publication.isKept) {
+            return publication.confirmed;
         }
-        return publication.confirmed;
+        await(publication, options);
+        published(publication);
+        return publication.isConfirmed ? CompletableFuture.completedFuture(publication.id()) : publication.confirmed;
     }
 
     private void published(Publication publication) {
         MessageId id = publication.id();
         observers.tell(observer -> observer.published(publication.topic, id, publication.payload.length()));
-        if (publication.isConfirmed) {
+        if (publication.isKept && publication.isConfirmed) {
             effects.complete(publication);
         }
     }
 
     private void await(Publication publication, PublishOptions options) {
         try {
-            Object unused = publication.published.get();
-        } catch (CancellationException cancelled) {
-            Reason reason = publication.refused;
-            throw refusals.of(publication.topic, reason, whyRefused(reason, options), null);
+            if (publication.admitted != null) {
+                publication.admitted.get();
+            }
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
             if (stepper.take(now -> publications.withdraw(publication))) {
@@ -98,6 +97,10 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
             }
         } catch (ExecutionException impossible) {
             throw new IllegalStateException(impossible);
+        }
+        Reason reason = publication.refused;
+        if (reason != null) {
+            throw refusals.of(publication.topic, reason, whyRefused(reason, options), null);
         }
     }
 
@@ -211,10 +214,8 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
 
     private void received(ProcessId from, List<SyncMessage> messages) {
         stepper.act(now -> {
-            for (SyncMessage message : messages) {
-                if (isStarted) {
-                    broadcast.received(from, message, now);
-                }
+            if (isStarted) {
+                broadcast.received(from, messages, now);
             }
         });
     }

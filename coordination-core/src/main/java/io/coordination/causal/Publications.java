@@ -10,6 +10,7 @@ import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,7 @@ final class Publications {
     }
 
     /**
-     * Publishes at once if there is room. Otherwise {@link Publication#published} completes later, unless the message is
+     * Publishes at once if there is room. Otherwise {@link Publication#admitted} completes later, unless the message is
      * {@linkplain Publication#isKept kept}.
      */
     Publication offer(String topic, Body payload, PublishOptions options, boolean isInHandler, long now) {
@@ -60,6 +61,7 @@ final class Publications {
         } else if (isInHandler || !mayWait) {
             next.refuse(whyNot());
         } else {
+            next.admitted = new CompletableFuture<>();
             waiting.add(next);
         }
         return next;
@@ -100,7 +102,7 @@ final class Publications {
         Guarantee guarantee = next.options.guarantee();
         MessageId id = broadcast.publish(next.topic, next.payload, guarantee, now);
         next.isConfirmed = broadcast.processes.isTrue(guarantee, id.number());
-        next.published.complete(id);
+        next.publishedAs(id);
         if (!next.isConfirmed) {
             next.until = now + next.options.confirmWithin().toNanos();
             confirmBy = Math.min(confirmBy, next.until);
@@ -149,7 +151,7 @@ final class Publications {
             return null;
         }
         Publication all = new Publication("", Body.of(new byte[0]), PublishOptions.defaults(), Alarm.NEVER);
-        all.published.complete(new MessageId(processes.self, last));
+        all.publishedAs(new MessageId(processes.self, last));
         unconfirmed(Guarantee.DELIVERED).add(all);
         return all.confirmed;
     }
@@ -181,8 +183,9 @@ final class Publications {
         final String topic;
         final Body payload;
 
-        /** Only the caller waits for it. */
-        final CompletableFuture<MessageId> published = new CompletableFuture<>();
+        /** Completes when it is published or refused; null if the caller does not wait for that. */
+        @Nullable
+        CompletableFuture<@Nullable Void> admitted;
 
         /** Completes when the guarantee is true. */
         final CompletableFuture<MessageId> confirmed = new CompletableFuture<>();
@@ -193,8 +196,11 @@ final class Publications {
         /** Whether the caller does not wait, and the message is published as soon as this process takes part. */
         boolean isKept;
 
-        /** Why {@link #published} was cancelled. */
-        Reason refused = Reason.NO_ROOM;
+        /** Null unless it is refused. */
+        @Nullable
+        Reason refused;
+
+        private @Nullable MessageId id;
 
         private final PublishOptions options;
 
@@ -210,12 +216,23 @@ final class Publications {
 
         /** Only after it was published. */
         MessageId id() {
-            return published.join();
+            return Objects.requireNonNull(id);
+        }
+
+        private void publishedAs(MessageId its) {
+            id = its;
+            wakeCaller();
         }
 
         private void refuse(Reason why) {
             refused = why;
-            published.cancel(false);
+            wakeCaller();
+        }
+
+        private void wakeCaller() {
+            if (admitted != null) {
+                admitted.complete(null);
+            }
         }
     }
 }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the type of the payload
  * @param clock counts this message and all that its publisher knew of, by process. Messages from before this process took part may
- *     be missing
+ *     be missing. After this process has skipped messages of the publisher, it also counts those that they may have depended on
  * @param attempt 1 for the first call of the handler, and one more after each failure
  * @param toPrevious {@link ClockOrder#AFTER} if this message happened after the previous one of the same subscriber,
  *     {@link ClockOrder#CONCURRENT} if not; null for the first one

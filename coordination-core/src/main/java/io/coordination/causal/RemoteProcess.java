@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Another process that is linked to this one, or was lately, and what its last digest says. */
 final class RemoteProcess {
 
-    /** A process that has something to do sends four digests in this time. */
+    /** A process that has something to do sends two to four digests in this time. */
     static final long SILENCE = 1_000_000_000;
 
     final ProcessId process;
@@ -55,6 +55,9 @@ final class RemoteProcess {
 
     /** It has answered that it no longer keeps the messages of these senders up to these numbers. */
     final Map<ProcessId, Long> forgotten = new HashMap<>();
+
+    /** Whether its last digest lacks a link that the one before had. */
+    boolean hasLostLink;
 
     private long lastDigest;
     private final Progress nothing;
@@ -110,15 +113,18 @@ final class RemoteProcess {
             begin = null;
         }
         Map<ProcessId, Progress> before = progress;
-        progress = new HashMap<>();
+        progress = new HashMap<>(2 * digest.progress().size());
+        long lostLinks = before.values().stream().filter(Progress::isLinked).count();
         for (Progress its : digest.progress()) {
             progress.put(its.process(), its);
             Progress last = before.get(its.process());
+            lostLinks -= last != null && last.isLinked() && its.isLinked() ? 1 : 0;
             if (last == null || its.handled() > last.handled() || its.delivered() > last.delivered()) {
                 further.add(its);
                 hasProgress |= its.process().equals(self);
             }
         }
+        hasLostLink = lostLinks != 0;
         if (hasProgress) {
             lastProgressAt = now;
             waitedFor = true;
@@ -142,6 +148,11 @@ final class RemoteProcess {
     boolean waitsFor(ProcessId other) {
         Progress its = progress.get(other);
         return its != null && its.presence() != Presence.OVER;
+    }
+
+    /** Whether it gets the messages of this sender only by way of others. */
+    boolean lacksLinkTo(ProcessId sender) {
+        return linked && isJoined() && !process.equals(sender) && !isLinkedTo(sender);
     }
 
     boolean isLinkedTo(ProcessId other) {

@@ -33,6 +33,20 @@ final class SenderLog {
     /** The last message for which the sender waits for a confirmation. */
     long urgent;
 
+    /** How many messages were handled since the last digest to all. */
+    int untold;
+
+    /** The process that had handled the fewest messages at the last look. */
+    @Nullable
+    RemoteProcess slowest;
+
+    /** See {@link KnownProcesses#reachesAll}: the count of changes when it was last true. */
+    long reachedAllAt = -1;
+
+    /** The sender at the last look. It is not waited for if it has left since. */
+    @Nullable
+    RemoteProcess remote;
+
     private final MessageBuffer messages = new MessageBuffer();
     private long forgotten;
     private long trimmed;
@@ -123,6 +137,10 @@ final class SenderLog {
         delivered++;
         clock = itsClock;
         stuckSince = Alarm.NEVER;
+    }
+
+    void include(String member, long number) {
+        clock = clock.with(member, Math.max(number, clock.get(member)));
     }
 
     void without(String member) {

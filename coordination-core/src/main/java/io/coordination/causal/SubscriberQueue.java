@@ -2,6 +2,7 @@ package io.coordination.causal;
 
 import io.coordination.ProcessId;
 import io.coordination.causal.MessagesStatus.SubscriberProgress;
+import io.coordination.channel.Body;
 import io.coordination.runtime.RunningBody;
 import io.coordination.time.Alarm;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +23,7 @@ final class SubscriberQueue {
     /** A message overtakes no more than this: a step is to stay short. */
     private static final int MOST_OVERTAKEN = 16;
 
-    private static final int MOST_IN_A_BATCH = 32;
+    private static final int MOST_IN_A_BATCH = 128;
 
     /** Others may hear so much later that a message was handled. */
     private static final long QUICK_NANOS = 500_000;
@@ -44,6 +46,9 @@ final class SubscriberQueue {
     /** The last messages in the state that the subscriber took over. */
     Map<ProcessId, Long> included = Map.of();
 
+    /** Finds payloads that are for other subscribers of the topic. */
+    volatile Predicate<Body> otherKinds = payload -> false;
+
     private final HandlerCall call;
     private final Deque<Waiting> waiting = new ArrayDeque<>();
 
@@ -64,7 +69,7 @@ final class SubscriberQueue {
     /** Returns false if the message is part of the state that the subscriber took over. */
     boolean add(UnhandledMessage message) {
         MessageId id = message.published.id();
-        if (id.number() <= included.getOrDefault(id.sender(), 0L)) {
+        if (!included.isEmpty() && id.number() <= included.getOrDefault(id.sender(), 0L)) {
             return false;
         }
         ClockOrder toPrevious = null;
@@ -135,11 +140,11 @@ final class SubscriberQueue {
                 || running.size() + failed.size() >= subscriber.options().concurrency()) {
             return null;
         }
-        List<Delivery> open = new ArrayList<>(failed);
-        running.forEach(batch -> open.addAll(batch.deliveries));
-        if (open.isEmpty()) {
+        if (waiting.isEmpty() || running.isEmpty() && failed.isEmpty()) {
             return waiting.peek();
         }
+        List<Delivery> open = new ArrayList<>(failed);
+        running.forEach(batch -> open.addAll(batch.deliveries));
         int mostOpen = open.size() + MOST_OVERTAKEN;
         for (Waiting next : waiting) {
             if (!(next instanceof Delivery delivery)) {
@@ -320,16 +325,22 @@ final class SubscriberQueue {
         @Override
         public void run() {
             try {
-                long until = call.time().nanos() + QUICK_NANOS;
+                HandlerCall.Stopwatch watch = new HandlerCall.Stopwatch(call.time());
                 boolean goesOn = true;
                 for (int next = 0; goesOn && next < deliveries.size(); next++) {
                     Delivery delivery = deliveries.get(next);
-                    hasFailed = !call.call(subscriber, delivery.message, delivery.failures + 1, delivery.toPrevious);
+                    hasFailed = !call.call(
+                            subscriber,
+                            otherKinds,
+                            delivery.message,
+                            delivery.failures + 1,
+                            delivery.toPrevious,
+                            watch);
                     done = hasFailed ? next : next + 1;
                     goesOn = !hasFailed
                             && !isStopped
                             && delivery.message.published.guarantee() != Guarantee.HANDLED
-                            && call.time().nanos() < until;
+                            && watch.nanos() < QUICK_NANOS;
                 }
             } finally {
                 body.leave();

@@ -4,7 +4,9 @@ import io.coordination.causal.MessagesStatus.SubscriberProgress;
 import io.coordination.causal.SubscriberQueue.Batch;
 import io.coordination.runtime.Stepper;
 import io.coordination.time.Alarm;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,14 +30,18 @@ final class SubscriberQueues {
     private final Executor workers;
     private final HandlerCall call;
     private final Stepper stepper;
-    private final ObjLongConsumer<UnhandledMessage> handled;
+    private final ObjLongConsumer<List<SubscriberQueue.Delivery>> handled;
     private final SortedMap<String, SubscriberQueue> byName = new TreeMap<>();
-    private final Map<String, List<SubscriberQueue>> byTopic = new TreeMap<>();
+    private final Map<String, List<SubscriberQueue>> byTopic = new HashMap<>();
     private final CompletableFuture<@Nullable Void> finished = new CompletableFuture<>();
     private boolean isClosed;
 
-    /** @param handled called in a step when a subscriber is done with a message */
-    SubscriberQueues(Executor workers, HandlerCall call, Stepper stepper, ObjLongConsumer<UnhandledMessage> handled) {
+    /** @param handled called in a step when a subscriber is done with messages */
+    SubscriberQueues(
+            Executor workers,
+            HandlerCall call,
+            Stepper stepper,
+            ObjLongConsumer<List<SubscriberQueue.Delivery>> handled) {
         this.workers = workers;
         this.call = call;
         this.stepper = stepper;
@@ -49,14 +55,23 @@ final class SubscriberQueues {
                     "There is a subscriber \"" + subscriber.name() + "\" already. Give this one another name.");
         }
         byTopic.computeIfAbsent(subscriber.topic(), topic -> new ArrayList<>()).add(queue);
+        findOtherKinds(subscriber.topic());
         return queue;
+    }
+
+    private void findOtherKinds(String topic) {
+        List<SubscriberQueue> queues = byTopic.getOrDefault(topic, List.of());
+        List<Type> types =
+                queues.stream().map(queue -> queue.subscriber.type()).distinct().toList();
+        queues.forEach(queue -> queue.otherKinds = call.payloads().otherKinds(queue.subscriber.type(), types));
     }
 
     /** The messages that wait for the subscriber count as handled. */
     void remove(SubscriberQueue queue, long now) {
         if (byName.remove(queue.subscriber.name(), queue)) {
             byTopic.getOrDefault(queue.subscriber.topic(), new ArrayList<>()).remove(queue);
-            queue.remove().forEach(delivery -> handled.accept(delivery.message, now));
+            findOtherKinds(queue.subscriber.topic());
+            handled.accept(queue.remove(), now);
         }
     }
 
@@ -101,7 +116,7 @@ final class SubscriberQueues {
                 }
                 if (batch.tellAt <= now) {
                     batch.tellAt = now + (now - batch.begun);
-                    batch.untold().forEach(delivery -> handled.accept(delivery.message, now));
+                    handled.accept(batch.untold(), now);
                 }
             }
             if (!isClosed && queue.needsWorker(now)) {
@@ -172,7 +187,7 @@ final class SubscriberQueues {
             Runnable last = task;
             last.run();
             task = stepper.take(now -> {
-                queue.end(last, now).forEach(delivery -> handled.accept(delivery.message, now));
+                handled.accept(queue.end(last, now), now);
                 return next(queue, now);
             });
         }

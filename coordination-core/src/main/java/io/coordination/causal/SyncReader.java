@@ -28,8 +28,8 @@ final class SyncReader extends WireReader {
     private static final int LEAST_BYTES_OF_PROGRESS = 7;
     private static final int LEAST_BYTES_OF_A_SNAPSHOT = 3;
 
-    /** One for each thread. Most messages name the same few processes, which are then the same objects. */
-    private static final ThreadLocal<Seen> SEEN = ThreadLocal.withInitial(Seen::new);
+    /** Most messages name the same few processes, which are then the same objects. */
+    private static final Seen SEEN = new Seen();
 
     private final ProcessId from;
 
@@ -83,14 +83,23 @@ final class SyncReader extends WireReader {
         for (int i = 0; i < size; i++) {
             dependencies.add(id());
         }
+        String topic = topic();
+        Guarantee guarantee = SyncWriter.GUARANTEES.get(choice(SyncWriter.GUARANTEES.size() - 1));
+        return new Published(id, dependencies, topic, body(SyncMessage.LARGEST_PAYLOAD), guarantee);
+    }
+
+    private String topic() throws MalformedMessageException {
+        String last = SEEN.topic;
+        if (skipText(last)) {
+            return last;
+        }
         String topic = text(Topics.LONGEST);
         try {
-            Topics.require(topic);
+            SEEN.topic = Topics.require(topic);
         } catch (IllegalArgumentException refused) {
             throw malformed("a topic is none: " + refused.getMessage());
         }
-        Guarantee guarantee = SyncWriter.GUARANTEES.get(choice(SyncWriter.GUARANTEES.size() - 1));
-        return new Published(id, dependencies, topic, Body.of(bytes(SyncMessage.LARGEST_PAYLOAD)), guarantee);
+        return topic;
     }
 
     private Digest digest() throws MalformedMessageException {
@@ -179,7 +188,7 @@ final class SyncReader extends WireReader {
         }
         ProcessId process;
         try {
-            process = SEEN.get().same(text(ProcessId.LONGEST_NODE_ID), number(Long.MAX_VALUE));
+            process = SEEN.same(text(ProcessId.LONGEST_NODE_ID), number(Long.MAX_VALUE));
         } catch (IllegalArgumentException refused) {
             throw malformed("a node id is none: " + refused.getMessage());
         }
@@ -189,12 +198,14 @@ final class SyncReader extends WireReader {
         return process;
     }
 
-    /** The processes that were read last. */
+    /** The processes and the topic that were read last. Threads need no lock: both are immutable, and a lost entry is only made again. */
     private static final class Seen {
 
-        private static final int PLACES = 64;
+        private static final int PLACES = 4_096;
 
         private final @Nullable ProcessId[] processes = new ProcessId[PLACES];
+
+        private String topic = "topic";
 
         ProcessId same(String node, long incarnation) {
             int place = (31 * node.hashCode() + Long.hashCode(incarnation)) & PLACES - 1;

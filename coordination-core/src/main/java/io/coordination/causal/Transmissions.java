@@ -97,11 +97,7 @@ record Transmissions(KnownProcesses processes, Outlet outlet) {
     void relay(Published message) {
         ProcessId sender = message.id().sender();
         for (RemoteProcess to : processes.remotes.values()) {
-            if (to.linked
-                    && to.isJoined()
-                    && !to.process.equals(sender)
-                    && !to.isLinkedTo(sender)
-                    && isFirst(sender, to)) {
+            if (to.lacksLinkTo(sender) && isFirst(sender, to)) {
                 outlet.send(to.process, message);
             }
         }

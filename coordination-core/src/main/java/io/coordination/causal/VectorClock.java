@@ -118,6 +118,16 @@ public final class VectorClock {
         return new VectorClock(moreNames, moreCounts);
     }
 
+    /** As {@link #with}, but may change this clock. Only for a new clock that is not shared yet. */
+    VectorClock overwrite(String member, long count) {
+        int at = Arrays.binarySearch(names, member);
+        if (at < 0) {
+            return with(member, count);
+        }
+        counts[at] = count;
+        return this;
+    }
+
     /**
      * Without a member that has left for good. Clocks from before it left and after it can then not be compared any more.
      *

@@ -43,6 +43,16 @@ public final class Body {
         return ByteBuffer.wrap(array, offset, length).asReadOnlyBuffer();
     }
 
+    /** {@return the array of which the bytes are a part, not copied} */
+    public byte[] array() {
+        return array;
+    }
+
+    /** {@return where the bytes begin in the {@link #array}} */
+    public int offset() {
+        return offset;
+    }
+
     /** {@return how many bytes it has} */
     public int length() {
         return length;

@@ -89,6 +89,9 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
         try {
             if (!link.offer(lane, destination, body)) {
                 return false;
+            } else if (writing) {
+                // The end of that write begins the next one
+                return true;
             }
         } finally {
             lock.unlock();

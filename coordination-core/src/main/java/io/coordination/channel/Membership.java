@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,7 @@ final class Membership {
     private final String self;
     private final Consumer<? super MemberChange> changes;
     private final Map<String, Peer> peers = new TreeMap<>();
+    private final Map<String, LinkRunner> links = new ConcurrentHashMap<>();
     private final int listed;
 
     /** @param dialsAll whether no node can dial this process */
@@ -66,6 +68,7 @@ final class Membership {
         }
         Member before = peer.member(null);
         peer.linked(link, process);
+        links.put(peer.node, link);
         tellChange(peer, before);
         return former;
     }
@@ -91,6 +94,7 @@ final class Membership {
             if (peer.link == link) {
                 Member before = peer.member(null);
                 peer.unlinked(reason, said, now);
+                links.remove(peer.node);
                 peer.dialLater(self, now);
                 peer.judge(now);
                 tellChange(peer, before);
@@ -131,10 +135,10 @@ final class Membership {
         return peers.values().stream().mapToLong(Peer::due).min().orElse(Long.MAX_VALUE);
     }
 
+    /** Safe for any thread. */
     @Nullable
     LinkRunner link(String node) {
-        Peer peer = peers.get(node);
-        return peer == null ? null : peer.link;
+        return links.get(node);
     }
 
     List<Member> members(Map<LinkRunner, Link.View> views) {

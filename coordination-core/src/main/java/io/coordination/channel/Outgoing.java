@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class Outgoing {
 
     private static final int TYPICAL_HEAD_BYTES = 128;
-    private static final int BATCH_BYTES = 60 << 10;
+    private static final int BATCH_BYTES = 240 << 10;
 
     private final Queue<Frame> control = new ArrayDeque<>();
     private final Queue<Frame.Message> data = new ArrayDeque<>();

@@ -72,7 +72,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
 
     @Override
     public boolean send(String node, Lane lane, Destination destination, Body body) {
-        LinkRunner link = locked(() -> membership.link(node));
+        LinkRunner link = membership.link(node);
         boolean taken = link != null && link.offer(lane, destination, body);
         if (!taken) {
             counts.count(lane).increment();

@@ -97,6 +97,9 @@ public class WireReader {
     /** {@return a text} */
     public final String text(int mostCharacters) throws MalformedMessageException {
         int size = count(MOST_BYTES_OF_A_CHARACTER * mostCharacters, 1);
+        if (size == 0) {
+            return "";
+        }
         String text = new String(bytes, next, size, StandardCharsets.UTF_8);
         if (text.length() > mostCharacters) {
             throw malformed("a text has " + text.length() + " characters, and may have " + mostCharacters);
@@ -109,6 +112,20 @@ public class WireReader {
         }
         next += size;
         return text;
+    }
+
+    /** {@return whether this text follows, and was skipped} Finds only short texts in ASCII. */
+    protected final boolean skipText(String text) {
+        if (left() <= text.length() || bytes[next] != text.length()) {
+            return false;
+        }
+        for (int i = 0; i < text.length(); i++) {
+            if (bytes[next + 1 + i] != text.charAt(i)) {
+                return false;
+            }
+        }
+        next += 1 + text.length();
+        return true;
     }
 
     /** {@return an array of its own} */

@@ -119,6 +119,13 @@ public class WireWriter {
         return bytes.length - length <= TYPICAL + length / 16 ? Body.of(bytes, 0, length) : Body.of(toBytes());
     }
 
+    /** {@return what was written, not copied} The writer is empty again, and its next write overwrites these bytes. */
+    public final Body drain() {
+        Body written = Body.of(bytes, 0, length);
+        length = 0;
+        return written;
+    }
+
     /** {@return an array of its own} */
     public final byte[] toBytes() {
         return Arrays.copyOf(bytes, length);

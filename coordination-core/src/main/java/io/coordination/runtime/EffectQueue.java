@@ -21,7 +21,7 @@ public final class EffectQueue {
 
     /** Runs what was added. If another thread runs effects, that one runs these too. */
     public void run() {
-        if (calls.getAndIncrement() != 0) {
+        if (effects.isEmpty() || calls.getAndIncrement() != 0) {
             return;
         }
         int seen = 1;

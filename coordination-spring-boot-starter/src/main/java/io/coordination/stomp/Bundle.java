@@ -50,9 +50,8 @@ final class Bundle extends WireReader {
         return LONGEST_HEAD + (frame instanceof Message message ? message.body().length() : 0);
     }
 
-    static Body write(List<Frame> frames) {
-        WireWriter to = new WireWriter(
-                Body.LONGEST, frames.stream().mapToInt(Bundle::mostBytes).sum());
+    /** The body is valid until the writer is used again. */
+    static Body write(List<Frame> frames, WireWriter to) {
         Destination last = null;
         for (Frame frame : frames) {
             if (frame instanceof Acknowledged acknowledged) {
@@ -65,11 +64,15 @@ final class Bundle extends WireReader {
                 }
                 boolean isSame = message.destination().equals(last);
                 last = message.destination();
-                to.text(isSame ? "" : last.name(), LONGEST_DESTINATION);
+                if (isSame) {
+                    to.octet(0);
+                } else {
+                    to.text(last.name(), LONGEST_DESTINATION);
+                }
                 to.bytes(message.body());
             }
         }
-        return to.body();
+        return to.drain();
     }
 
     static List<Frame> read(Body body) throws BadInputException {

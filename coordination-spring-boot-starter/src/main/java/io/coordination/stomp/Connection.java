@@ -45,7 +45,16 @@ final class Connection implements SocketLoop.Socket {
         void failed(IOException failure);
     }
 
-    private record Write(ByteBuffer head, ByteBuffer body, Consumer<@Nullable IOException> done) {}
+    private record Write(List<ByteBuffer> parts, Consumer<@Nullable IOException> done) {
+        boolean hasRemaining() {
+            for (ByteBuffer part : parts) {
+                if (part.hasRemaining()) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
 
     final String remote;
     final boolean isMutuallyAuthenticated;
@@ -94,7 +103,7 @@ final class Connection implements SocketLoop.Socket {
 
     /** Writes the head of an HTTP message. On the thread of the loop. */
     void write(String head) {
-        write(ByteBuffer.wrap(head.getBytes(StandardCharsets.US_ASCII)), ByteBuffer.allocate(0), failure -> {
+        write(List.of(ByteBuffer.wrap(head.getBytes(StandardCharsets.US_ASCII))), failure -> {
             if (failure != null) {
                 fail(failure);
             }
@@ -102,12 +111,12 @@ final class Connection implements SocketLoop.Socket {
     }
 
     /**
-     * Writes these two after all earlier ones. The caller does not use the buffers any more.
+     * Writes these buffers after all earlier ones. The caller leaves them alone until the write is done.
      *
      * @param done called once, perhaps before this returns, with null or with the failure; never if the connection is closed meanwhile
      */
-    void write(ByteBuffer head, ByteBuffer body, Consumer<@Nullable IOException> done) {
-        Write write = new Write(head, body, done);
+    void write(List<ByteBuffer> parts, Consumer<@Nullable IOException> done) {
+        Write write = new Write(parts, done);
         IOException failure = null;
         writing.lock();
         try {
@@ -153,14 +162,14 @@ final class Connection implements SocketLoop.Socket {
     /** Whether the socket took all of it. If not, the loop writes the rest when the socket takes more. */
     private boolean isWritten(Write write) throws IOException {
         try {
-            ByteBuffer[] both = {write.head, write.body};
+            ByteBuffer[] parts = write.parts.toArray(new ByteBuffer[0]);
             // At least once: TLS may hold encrypted bytes of it that the socket did not take
             do {
-                if (out.write(both) == 0 && (write.head.hasRemaining() || write.body.hasRemaining())) {
+                if (out.write(parts) == 0 && write.hasRemaining()) {
                     wantToWrite();
                     return false;
                 }
-            } while (write.head.hasRemaining() || write.body.hasRemaining());
+            } while (write.hasRemaining());
             return true;
         } catch (NeedsWriteException full) {
             wantToWrite();

@@ -9,6 +9,8 @@ final class DialerConversation implements Conversation {
 
     private static final String PROOF_RECEIPT = "proof";
 
+    private static final StompFrame BUNDLE = StompFrame.of(StompCommand.SEND).with("destination", Bundle.DESTINATION);
+
     private final String host;
     private volatile boolean isAccepted;
     private volatile boolean takesBundles;
@@ -64,9 +66,7 @@ final class DialerConversation implements Conversation {
 
     @Override
     public StompFrame bundle(Body body) {
-        return StompFrame.of(StompCommand.SEND)
-                .with("destination", Bundle.DESTINATION)
-                .with(body);
+        return BUNDLE.with(body);
     }
 
     @Override

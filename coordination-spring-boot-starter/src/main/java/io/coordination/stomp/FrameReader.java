@@ -189,7 +189,7 @@ final class FrameReader {
     }
 
     private int lengthIn(String value) throws BadInputException {
-        if (value.isEmpty() || value.length() > 9 || !value.chars().allMatch(c -> c >= '0' && c <= '9')) {
+        if (value.isEmpty() || value.length() > 9 || !isDigits(value)) {
             byte[] shown = Texts.cut(value, 20).getBytes(StandardCharsets.ISO_8859_1);
             throw BadInputException.malformed("A content-length is not a number: \""
                     + Texts.printable(new String(shown, StandardCharsets.US_ASCII))
@@ -200,6 +200,15 @@ final class FrameReader {
             throw bodyTooLarge(stated);
         }
         return stated;
+    }
+
+    private static boolean isDigits(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < '0' || text.charAt(i) > '9') {
+                return false;
+            }
+        }
+        return true;
     }
 
     private int bodyLimit() {

@@ -5,6 +5,7 @@ import io.coordination.channel.Cause;
 import io.coordination.channel.Frame;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -205,11 +206,11 @@ final class HubConversation implements Conversation {
 
     @Override
     public StompFrame bundle(Body body) {
-        return StompFrame.of(StompCommand.MESSAGE)
-                .with("destination", Bundle.DESTINATION)
-                .with("subscription", String.valueOf(subscriptions.get(Bundle.DESTINATION)))
-                .with("message-id", messages.incrementAndGet())
-                .with(body);
+        Map<String, String> headers = new LinkedHashMap<>();
+        headers.put("destination", Bundle.DESTINATION);
+        headers.put("subscription", String.valueOf(subscriptions.get(Bundle.DESTINATION)));
+        headers.put("message-id", Long.toString(messages.incrementAndGet()));
+        return new StompFrame(StompCommand.MESSAGE, headers, body);
     }
 
     private StompFrame error(Frame.Refused refused) {

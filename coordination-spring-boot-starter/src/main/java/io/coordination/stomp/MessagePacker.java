@@ -1,6 +1,7 @@
 package io.coordination.stomp;
 
 import io.coordination.channel.Frame;
+import io.coordination.channel.WireWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,54 +13,50 @@ final class MessagePacker {
 
     private final Conversation conversation;
 
+    // Used again for each write: they stay in the cache of the processor, and new ones would not
+    private final WireWriter bundle = new WireWriter();
+    private ByteBuffer out = ByteBuffer.allocate(0);
+
     MessagePacker(Conversation conversation) {
         this.conversation = conversation;
     }
 
-    /** Throws {@link IllegalArgumentException} for a frame that this end never sends. */
+    /**
+     * Returns messages whose bytes are valid until the next call.
+     *
+     * @throws IllegalArgumentException for a frame that this end never sends
+     */
     List<Packed> pack(List<Frame> frames, boolean asText) {
         List<Packed> messages = new ArrayList<>(1);
-        List<Packed> open = new ArrayList<>(1);
-        int size = 0;
-        for (StompFrame stomp : toStomp(frames)) {
-            Packed next = pack(stomp, asText);
-            int more = next.bytes().remaining();
-            if (size > 0 && (next.text() != open.get(0).text() || size + more > Limits.MESSAGE_BYTES)) {
-                messages.add(joined(open, size));
-                open.clear();
-                size = 0;
-            }
-            open.add(next);
-            size += more;
-        }
-        if (size > 0) {
-            messages.add(joined(open, size));
-        }
-        return messages;
-    }
-
-    private static Packed joined(List<Packed> pieces, int size) {
-        if (pieces.size() == 1) {
-            return pieces.get(0);
-        }
-        ByteBuffer all = ByteBuffer.allocate(size);
-        pieces.forEach(piece -> all.put(piece.bytes()));
-        return new Packed(all.flip(), pieces.get(0).text());
-    }
-
-    private List<StompFrame> toStomp(List<Frame> frames) {
-        List<StompFrame> stomp = new ArrayList<>();
+        out.clear();
         int next = 0;
         while (next < frames.size()) {
             int end = conversation.takesBundles() ? Bundle.end(frames, next) : next;
             if (end == next) {
-                stomp.addAll(conversation.toStomp(frames.get(next++)));
+                conversation.toStomp(frames.get(next++)).forEach(frame -> append(frame, asText, messages));
             } else {
-                stomp.add(conversation.bundle(Bundle.write(frames.subList(next, end))));
+                append(conversation.bundle(Bundle.write(frames.subList(next, end), bundle)), asText, messages);
                 next = end;
             }
         }
-        return stomp;
+        return messages;
+    }
+
+    /** Adds a frame to the last message if it fits, and otherwise begins a message. */
+    private void append(StompFrame frame, boolean asText, List<Packed> messages) {
+        byte[] head = StompCodec.head(frame);
+        int size = head.length + frame.body().length() + 1;
+        if (out.remaining() < size) {
+            out = ByteBuffer.allocateDirect(2 * Integer.highestOneBit(out.position() + size))
+                    .put(out.flip());
+        }
+        StompCodec.write(head, frame.body(), out);
+        boolean text = asText && isText(frame);
+        Packed last = messages.isEmpty() ? null : messages.get(messages.size() - 1);
+        if (last != null && last.text() == text && last.bytes().remaining() + size <= Limits.MESSAGE_BYTES) {
+            size += messages.remove(messages.size() - 1).bytes().remaining();
+        }
+        messages.add(new Packed(out.slice(out.position() - size, size), text));
     }
 
     Packed pack(StompFrame frame, boolean asText) {

@@ -26,7 +26,7 @@ final class SocketLoop implements Executor, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SocketLoop.class);
 
-    private static final int READ_BYTES = 128 * 1024;
+    private static final int READ_BYTES = 256 * 1024;
     private static final int MOST_TASKS = 256;
 
     @FunctionalInterface
@@ -47,7 +47,7 @@ final class SocketLoop implements Executor, AutoCloseable {
 
     // On the thread of the loop
     private final PriorityQueue<Timed> later = new PriorityQueue<>((one, other) -> Long.signum(one.at - other.at));
-    private final ByteBuffer bytes = ByteBuffer.allocate(READ_BYTES);
+    private final ByteBuffer bytes = ByteBuffer.allocateDirect(READ_BYTES);
 
     SocketLoop() {
         try {

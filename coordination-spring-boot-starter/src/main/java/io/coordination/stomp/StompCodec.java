@@ -17,8 +17,21 @@ final class StompCodec {
 
     private StompCodec() {}
 
-    /** @throws IllegalArgumentException if its headers are longer than allowed */
     static ByteBuffer write(StompFrame frame) {
+        byte[] head = head(frame);
+        return write(
+                        head,
+                        frame.body(),
+                        ByteBuffer.allocate(head.length + frame.body().length() + 1))
+                .flip();
+    }
+
+    static ByteBuffer write(byte[] head, Body body, ByteBuffer to) {
+        return to.put(head).put(body.buffer()).put((byte) 0);
+    }
+
+    /** @throws IllegalArgumentException if the headers are longer than allowed */
+    static byte[] head(StompFrame frame) {
         StringBuilder text = new StringBuilder(128).append(frame.command()).append('\n');
         frame.headers().forEach((name, value) -> {
             escape(text, name, frame.command());
@@ -34,23 +47,19 @@ final class StompCodec {
             throw new IllegalArgumentException("The headers of a " + frame.command() + " frame have more than "
                     + Limits.HEAD_BYTES + " bytes. Use shorter names.");
         }
-        return ByteBuffer.allocate(head.length + frame.body().length() + 1)
-                .put(head)
-                .put(frame.body().buffer())
-                .put((byte) 0)
-                .flip();
+        return head;
     }
 
     private static void escape(StringBuilder to, String text, StompCommand command) {
-        for (int i = 0; i < text.length(); i++) {
+        int plain = 0;
+        for (int i = 0; command.escapes() && i < text.length(); i++) {
             char next = text.charAt(i);
-            int special = next <= ESCAPED.charAt(0) && command.escapes() ? ESCAPED.indexOf(next) : -1;
-            if (special < 0) {
-                to.append(next);
-            } else {
-                to.append('\\').append(ESCAPES.charAt(special));
+            if (next == '\\' || next == ':' || next == '\r' || next == '\n') {
+                to.append(text, plain, i).append('\\').append(ESCAPES.charAt(ESCAPED.indexOf(next)));
+                plain = i + 1;
             }
         }
+        to.append(text.substring(plain));
     }
 
     /** @param head the command and the headers, each line with its end */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -92,10 +93,9 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
         }
         try {
             List<MessagePacker.Packed> messages = packer.pack(batch, text);
-            long now = System.nanoTime();
-            boolean isBusy = now - lastWrite < BUSY_NANOS;
-            lastWrite = now;
+            boolean isBusy = System.nanoTime() - lastWrite < BUSY_NANOS;
             send(messages, isBusy ? () -> loop.execute(written) : written);
+            lastWrite = System.nanoTime();
         } catch (IllegalArgumentException e) {
             String reason = String.valueOf(e.getMessage());
             if (closing.compareAndSet(false, true)) {
@@ -106,18 +106,16 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
     }
 
     private void send(List<MessagePacker.Packed> messages, Runnable sent) {
-        int left = messages.size();
-        if (left == 0) {
-            sent.run();
-        }
+        List<ByteBuffer> parts = new ArrayList<>(2 * messages.size());
         for (MessagePacker.Packed message : messages) {
-            send(message, --left == 0 ? sent : () -> {});
+            int kind = message.text() ? WebSocketCodec.TEXT : WebSocketCodec.BINARY;
+            parts.add(WebSocketCodec.head(kind, message.bytes(), isClient));
+            parts.add(message.bytes());
         }
-    }
-
-    private void send(MessagePacker.Packed message, Runnable sent) {
-        if (!ended.get()) {
-            send(message.text() ? WebSocketCodec.TEXT : WebSocketCodec.BINARY, message.bytes(), failure -> {
+        if (parts.isEmpty()) {
+            sent.run();
+        } else if (!ended.get()) {
+            connection.write(parts, failure -> {
                 if (failure == null) {
                     sent.run();
                 } else {
@@ -128,7 +126,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
     }
 
     private void send(int kind, ByteBuffer payload, Consumer<@Nullable IOException> done) {
-        connection.write(WebSocketCodec.head(kind, payload, isClient), payload, done);
+        connection.write(List.of(WebSocketCodec.head(kind, payload, isClient), payload), done);
     }
 
     @Override
@@ -143,7 +141,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
 
     private void reply(MessagePacker.Packed message) {
         waitingReplies.incrementAndGet();
-        send(message, waitingReplies::decrementAndGet);
+        send(List.of(message), waitingReplies::decrementAndGet);
     }
 
     @Override

@@ -1,7 +1,5 @@
 package io.coordination.stomp;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -37,8 +35,6 @@ final class WebSocketCodec {
     private static final int LENGTH_OF_EIGHT_BYTES = 127;
     private static final int LONGEST_CONTROL = 125;
     private static final int LONGEST_HEAD = 14;
-
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     /** Keys must not be predictable, or others could choose the bytes on the wire. */
     private static final SecureRandom KEYS = new SecureRandom();
@@ -227,17 +223,17 @@ final class WebSocketCodec {
                 .flip();
     }
 
-    /** Masks the bytes between position and limit, or removes their mask. The buffer has an array. */
+    /** Masks the bytes between position and limit, or removes their mask.  */
     private static void mask(ByteBuffer bytes, int key) {
-        byte[] array = bytes.array();
-        int next = bytes.arrayOffset() + bytes.position();
-        int end = next + bytes.remaining();
+        ByteBuffer view = bytes.slice().order(ByteOrder.LITTLE_ENDIAN);
+        int next = 0;
+        int end = view.limit();
         long twice = (long) key << Integer.SIZE | key & 0xffffffffL;
         for (; next <= end - Long.BYTES; next += Long.BYTES) {
-            LONGS.set(array, next, (long) LONGS.get(array, next) ^ twice);
+            view.putLong(next, view.getLong(next) ^ twice);
         }
         for (int rest = 0; next < end; next++, rest++) {
-            array[next] ^= (byte) (key >>> Byte.SIZE * rest);
+            view.put(next, (byte) (view.get(next) ^ key >>> Byte.SIZE * rest));
         }
     }
 }

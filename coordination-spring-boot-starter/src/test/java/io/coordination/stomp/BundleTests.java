@@ -11,6 +11,7 @@ import io.coordination.channel.Frame.Acknowledged;
 import io.coordination.channel.Frame.Message;
 import io.coordination.channel.Frame.Ping;
 import io.coordination.channel.Frame.Proof;
+import io.coordination.channel.WireWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -39,7 +40,9 @@ class BundleTests {
 
     @Test
     void framesAreWrittenAsEver() throws BadInputException {
-        assertThat(HexFormat.of().formatHex(Bundle.write(FRAMES).bytes())).isEqualTo(GOLDEN);
+        assertThat(HexFormat.of()
+                        .formatHex(Bundle.write(FRAMES, new WireWriter()).bytes()))
+                .isEqualTo(GOLDEN);
         assertThat(Bundle.read(Body.of(HexFormat.of().parseHex(GOLDEN)))).isEqualTo(FRAMES);
     }
 
@@ -69,7 +72,7 @@ class BundleTests {
         hub.toStomp(new Accepted());
         for (MessagePacker.Packed message : new MessagePacker(dialer).pack(frames, false)) {
             assertThat(message.bytes().remaining()).isLessThanOrEqualTo(Limits.HEAD_BYTES + Limits.BODY_BYTES);
-            atHub.read(message.bytes().array());
+            atHub.read(Hearing.bytes(message));
         }
         assertThat(atHub.complaints).isEmpty();
         return atHub.frames;

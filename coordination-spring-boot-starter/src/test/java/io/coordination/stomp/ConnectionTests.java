@@ -62,7 +62,7 @@ class ConnectionTests {
 
     private void write(int number, int size, Runnable done) {
         ByteBuffer head = ByteBuffer.allocate(2 * Integer.BYTES).putInt(number).putInt(size);
-        connection.write(head.flip(), ByteBuffer.allocate(size), failure -> {
+        connection.write(List.of(head.flip(), ByteBuffer.allocate(size)), failure -> {
             assertThat(failure).isNull();
             done.run();
         });

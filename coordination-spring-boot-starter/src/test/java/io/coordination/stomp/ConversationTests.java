@@ -37,7 +37,7 @@ class ConversationTests {
 
     private void carry(Conversation from, Hearing to, List<Frame> frames) {
         for (MessagePacker.Packed message : new MessagePacker(from).pack(frames, false)) {
-            byte[] bytes = message.bytes().array();
+            byte[] bytes = Hearing.bytes(message);
             int at = 0;
             while (at < bytes.length) {
                 int piece = Math.min(bytes.length - at, 1 + random.nextInt(random.nextBoolean() ? 3 : 5_000));

@@ -181,7 +181,7 @@ class FuzzTests {
             again.events.clear();
             for (MessagePacker.Packed message :
                     new MessagePacker(new DialerConversation("x")).pack(List.of((Frame) event), false)) {
-                again.read(message.bytes().array(), 0, message.bytes().limit());
+                again.read(Hearing.bytes(message), 0, message.bytes().limit());
             }
             assertThat(again.events).containsExactly(event);
         } else if (event instanceof Frame.Hello hello) {

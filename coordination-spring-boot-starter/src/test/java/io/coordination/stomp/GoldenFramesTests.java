@@ -105,7 +105,7 @@ class GoldenFramesTests {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         new MessagePacker(conversation)
                 .pack(List.of(frame), false)
-                .forEach(message -> bytes.writeBytes(message.bytes().array()));
+                .forEach(message -> bytes.writeBytes(Hearing.bytes(message)));
         return bytes.toByteArray();
     }
 

@@ -43,4 +43,10 @@ final class Hearing implements Conversation.Listener {
 
     @Override
     public void disconnected() {}
+
+    static byte[] bytes(MessagePacker.Packed message) {
+        byte[] bytes = new byte[message.bytes().remaining()];
+        message.bytes().get(0, bytes);
+        return bytes;
+    }
 }

@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * Whole synchronizers over links that lose, double and reorder; processes that publish, crash, leave and start again; handlers that
+ * Whole synchronizers over links that lose, double and reorder; processes that publish, freeze, crash, leave and start again; handlers that
  * take their time, fail and publish. One seed decides everything.
  */
 final class CausalWalk {
@@ -25,6 +25,9 @@ final class CausalWalk {
     static final int STEPS = 300;
 
     private static final long MILLIS = 1_000_000;
+
+    /** Processes freeze in one of so many walks. */
+    private static final int FREEZING = 4;
 
     /** Handlers that let time pass while others do. */
     private static final int MOST_LINGERING = 4;
@@ -122,6 +125,10 @@ final class CausalWalk {
             if (dice < 20) {
                 start(node);
             }
+        } else if (process.end.isFrozen()) {
+            count("steps while frozen");
+        } else if (dice < 2 && seed % FREEZING == 2) {
+            freeze(process);
         } else if (dice < 80) {
             int burst = random.nextInt(8) == 0 ? 20 : 1;
             for (int i = 0; i < burst; i++) {
@@ -163,6 +170,14 @@ final class CausalWalk {
         running.remove(process.self.nodeId());
         // Workers have no links to each other.
         wereApart |= running.values().stream().noneMatch(each -> !each.end.isWorker && each.isJoined());
+    }
+
+    private void freeze(WalkProcess process) {
+        Duration length = Duration.ofMillis(1_500 + random.nextInt(random.nextBoolean() ? 1_500 : 15_000));
+        say(process.self + " is frozen for " + length);
+        count("freezes");
+        wereApart = true;
+        process.end.freeze(length);
     }
 
     private void cut(String node, String other) {

@@ -8,6 +8,8 @@ import ch.qos.logback.core.read.ListAppender;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 class CausalWalkTests {
@@ -20,6 +22,7 @@ class CausalWalkTests {
             Map.entry("repaired", 40_000L),
             Map.entry("crashes", 5_000L),
             Map.entry("cuts", 8_000L),
+            Map.entry("freezes", 500L),
             Map.entry("taken over", 5_000L),
             Map.entry("skipped", 2_000L),
             Map.entry("left SILENT", 3_000L),
@@ -50,6 +53,13 @@ class CausalWalkTests {
                             (what, count) -> assertThat(count).as(what).isGreaterThan(LEAST.getOrDefault(what, 0L)));
             assertThat(counts).containsKeys(LEAST.keySet().toArray(String[]::new));
         }
+    }
+
+    /** Walks in which messages are skipped, or a sender is over, at a rare moment. */
+    @ParameterizedTest
+    @ValueSource(longs = {1263, 5435, 7592})
+    void orderHoldsAroundMessagesThatAreGone(long seed) {
+        assertThat(SimulateMessages.violation(seed, new CausalRules())).isNull();
     }
 
     private static Map<String, Long> perThousand(Map<String, Long> counts, long seeds) {

@@ -37,7 +37,9 @@ final class Confirmation {
         Expected expected = new Expected(process, process.joins);
         if (process == publisher || walk.links.areLinked(publisher.end, process.end)) {
             linked.add(expected);
-        } else if (isAround(process)) {
+        } else if (isAround(process) && !process.end.isFrozen()) {
+            // A frozen process cannot say that it has lost its link, so no other one speaks for it
+
             around.add(expected);
         }
     }

@@ -59,7 +59,7 @@ final class WalkProcess implements MessageObserver {
         SynchronizerBuilder builder = new SynchronizerBuilder(self, new WalkCodec(walk))
                 .channel(end)
                 .timeSource(walk.time)
-                .scheduler(alive(walk.time))
+                .scheduler(alive())
                 .settings(walk.settings)
                 .farewell(Duration.ZERO)
                 .workers(task -> run(task, pace.nextLong(walk.slowest)))
@@ -86,11 +86,11 @@ final class WalkProcess implements MessageObserver {
     }
 
     /** Nothing of a process runs after it has crashed. */
-    private Scheduler alive(Scheduler scheduler) {
+    private Scheduler alive() {
         return new Scheduler() {
             @Override
             public Scheduled at(long nanos, Runnable task) {
-                return scheduler.at(nanos, () -> {
+                return end.at(nanos, () -> {
                     if (!isGone) {
                         task.run();
                     }
@@ -107,7 +107,7 @@ final class WalkProcess implements MessageObserver {
         if (task instanceof CompletableFuture.AsynchronousCompletionTask) {
             task.run();
         } else {
-            alive(walk.time).at(walk.time.now().nanos() + delay, task);
+            alive().at(walk.time.now().nanos() + delay, task);
         }
     }
 

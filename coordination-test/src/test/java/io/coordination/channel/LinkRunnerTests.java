@@ -101,7 +101,7 @@ class LinkRunnerTests {
         pipe.held.run();
 
         assertThat(pipe.frames).hasSize(60);
-        assertThat(pipe.writes).isEqualTo(60);
+        assertThat(pipe.writes).as("the first alone, then four at a time").isEqualTo(16);
         assertThat(pipe.mostInside).isEqualTo(1);
     }
 }

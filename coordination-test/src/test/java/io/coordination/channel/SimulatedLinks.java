@@ -2,10 +2,14 @@ package io.coordination.channel;
 
 import io.coordination.ProcessId;
 import io.coordination.test.VirtualTime;
+import io.coordination.time.Scheduler;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -146,6 +150,8 @@ public final class SimulatedLinks {
         private final List<Consumer<? super MemberChange>> watchers = new ArrayList<>();
         private final Map<String, Member> members = new TreeMap<>();
         private final Map<Destination, Receiver> receivers = new HashMap<>();
+        private final Queue<Runnable> missed = new ArrayDeque<>();
+        private boolean isFrozen;
         private long goneAt = Long.MAX_VALUE;
         private Map<String, Long> cutWhenGone = Map.of();
 
@@ -177,7 +183,36 @@ public final class SimulatedLinks {
             Member known = before != null
                     ? before
                     : new Member(other.process.nodeId(), null, MemberState.GONE, null, null, null, null, "new");
-            watchers.forEach(watcher -> watcher.accept(new MemberChange(known, now)));
+            whenAwake(() -> watchers.forEach(watcher -> watcher.accept(new MemberChange(known, now))));
+        }
+
+        /** The process does nothing for a while. Its links stay, and it catches up with all events afterwards. */
+        public void freeze(Duration length) {
+            isFrozen = true;
+            time.at(time.now().nanos() + length.toNanos(), () -> {
+                isFrozen = false;
+                catchUp();
+            });
+        }
+
+        public boolean isFrozen() {
+            return isFrozen;
+        }
+
+        /** Runs a task of this process at a time, or when it is no longer frozen. */
+        public Scheduler.Scheduled at(long nanos, Runnable task) {
+            return time.at(nanos, () -> whenAwake(task));
+        }
+
+        private void whenAwake(Runnable task) {
+            missed.add(task);
+            catchUp();
+        }
+
+        private void catchUp() {
+            while (!isFrozen && !missed.isEmpty()) {
+                missed.remove().run();
+            }
         }
 
         @Override
@@ -211,7 +246,7 @@ public final class SimulatedLinks {
                 at = Math.max(at, lastArrival.getOrDefault(link, 0L));
                 lastArrival.put(link, at);
             }
-            time.at(at, () -> {
+            to.at(at, () -> {
                 Receiver receives = to.receivers.get(destination);
                 // What a process has sent may come after its end.
                 if (receives != null && !to.isGone() && isOpen(this, to)) {

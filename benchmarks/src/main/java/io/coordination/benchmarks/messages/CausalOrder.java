@@ -32,6 +32,14 @@ final class CausalOrder implements Group {
         public Object read(byte[] bytes, Type type) {
             return bytes;
         }
+
+        /** Reads in place, as the codec for JSON does. A receiver of JGroups is given a part of an array as well. */
+        @Override
+        public Object read(byte[] array, int offset, int length, Type type) throws Exception {
+            return type == ByteBuffer.class
+                    ? ByteBuffer.wrap(array, offset, length)
+                    : PayloadCodec.super.read(array, offset, length, type);
+        }
     };
 
     private final List<CrossInstanceSynchronizer> members = new ArrayList<>();
@@ -45,8 +53,8 @@ final class CausalOrder implements Group {
                     .timeSource(end.time())
                     .scheduler(end.timer())
                     .build();
-            synchronizer.subscribe(Subscriber.of(
-                    TOPIC, byte[].class, message -> ear.heard(member, ByteBuffer.wrap(message.payload()))));
+            synchronizer.subscribe(
+                    Subscriber.of(TOPIC, ByteBuffer.class, message -> ear.heard(member, message.payload())));
             members.add(synchronizer);
         }
     }

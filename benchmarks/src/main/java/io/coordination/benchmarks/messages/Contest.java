@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * All contenders side by side in this JVM: in each round each of them in turn, so that a machine that grows slower does so for all.
@@ -65,7 +66,14 @@ final class Contest implements Closeable {
             throw new IllegalStateException(contender + " was not started.");
         }
         double perSecond = new Flood(group, arrivals(contender), bytes).run(length);
-        return Trial.of(perSecond, Drip.run(group, arrivals(contender), bytes, length));
+        return Trial.of(perSecond, Drip.run(group, arrivals(contender), bytes, Drip.PER_SECOND, length));
+    }
+
+    /** One member publishes so many messages a second. */
+    Trial atRate(Contender contender, int bytes, int perSecond, Duration length) throws Exception {
+        return Trial.of(
+                perSecond,
+                Drip.run(Objects.requireNonNull(groups.get(contender)), arrivals(contender), bytes, perSecond, length));
     }
 
     @Override

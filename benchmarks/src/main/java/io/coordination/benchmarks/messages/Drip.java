@@ -12,15 +12,14 @@ final class Drip {
 
     static final int PER_SECOND = 500;
 
-    private static final long PAUSE = TimeUnit.SECONDS.toNanos(1) / PER_SECOND;
-
     private Drip() {}
 
     /** From the call that publishes until a message is handled, at all other members. */
-    static List<Latencies> run(Group group, Arrivals arrivals, int bytes, Duration length) throws Exception {
+    static List<Latencies> run(Group group, Arrivals arrivals, int bytes, int perSecond, Duration length)
+            throws Exception {
         long published = arrivals.everywhere(0);
         long start = System.nanoTime();
-        for (long due = 0; due < length.toNanos(); due += PAUSE) {
+        for (long due = 0; due < length.toNanos(); due += TimeUnit.SECONDS.toNanos(1) / perSecond) {
             for (long now = System.nanoTime(); now - start < due; now = System.nanoTime()) {
                 LockSupport.parkNanos(due - (now - start));
             }

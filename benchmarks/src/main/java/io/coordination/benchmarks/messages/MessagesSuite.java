@@ -20,7 +20,7 @@ public final class MessagesSuite {
     private static final List<Integer> BYTES = List.of(100, 4 << 10);
     private static final List<Integer> MEMBERS_IN_MEMORY = List.of(3, 8, 32);
 
-    private static final List<Integer> GROWING = List.of(3, 8, 20);
+    private static final List<Integer> GROWING = List.of(3, 8, 20, 50);
 
     /** Iterations until what a message goes through is compiled. */
     private static final int FIRST_WARM_UP = 20;
@@ -76,7 +76,14 @@ public final class MessagesSuite {
                                 "times JGroups' median, " + setting,
                                 1.2,
                                 ratio(trials, Contender.CAUSAL, Contender.JGROUPS, Trial::median));
+                        goals.atMost(
+                                "times JGroups' 99th percentile, " + setting,
+                                1.2,
+                                ratio(trials, Contender.CAUSAL, Contender.JGROUPS, Trial::worst));
                     }
+                }
+                if (members == MEMBERS.get(0)) {
+                    load(page, contest);
                 }
             }
         }
@@ -97,7 +104,7 @@ public final class MessagesSuite {
                 "The limit: the links of the product, with a secret and without TLS. A message is handed to each of them. Nothing is ordered between senders, and what a"
                         + " broken link loses is lost.",
                 "Causal order: `CrossInstanceSynchronizer` with its defaults over the same links. Everything is kept until all have handled it. Members are given"
-                        + " their own messages as well, which is not counted.",
+                        + " their own messages as well, which is not counted. Handlers read payloads in place, as those of JGroups do.",
                 "JGroups has an easier task: reliable, in the order of each sender, and nothing between senders. It is set up as its `tcp.xml` says, with `TCP_NODELAY`.",
                 "Without brackets: the middle of the rounds; in brackets: the least and the greatest round. Ratios are those of the same"
                         + " round.");
@@ -132,13 +139,30 @@ public final class MessagesSuite {
                 rows);
         page.paragraph(
                 "A message names those of whom its sender was given something since its last one, here one, and not those who are silent."
-                        + " Reports go to each member a tenth of a second after something was handled, or after every 256 messages, and name all.");
+                        + " Reports go to each member a tenth of a second after something was handled (half a second among 50), or after every 256 messages of one sender, and name all.");
         int last = perMessage.size() - 1;
         goals.atMost(
                 "bytes that " + (MEMBERS_IN_MEMORY.get(last) - MEMBERS_IN_MEMORY.get(0))
                         + " more who are silent add to a message",
                 0,
                 Spread.of(List.of(perMessage.get(last) - perMessage.get(0))));
+    }
+
+    private void load(Page page, Contest contest) throws Exception {
+        List<List<String>> rows = new ArrayList<>();
+        for (int rate : List.of(Drip.PER_SECOND, 10 * Drip.PER_SECOND, 100 * Drip.PER_SECOND)) {
+            List<String> row = new ArrayList<>(List.of(Spread.number(rate) + " a second"));
+            for (Contender contender : List.of(Contender.CAUSAL, Contender.JGROUPS)) {
+                Trial trial = contest.atRate(contender, BYTES.get(0), rate, iteration.multipliedBy(2));
+                row.add(Spread.number(trial.median()));
+                row.add(Spread.number(trial.worst()));
+            }
+            rows.add(row);
+        }
+        page.table(
+                "One of 3 members publishes 100 bytes at a rising rate",
+                List.of("", "until handled, µs", "99th percentile", "JGroups, µs", "its 99th percentile"),
+                rows);
     }
 
     private void growth(Page page) throws Exception {

@@ -111,7 +111,8 @@ public final class CoordinationMessagesAutoConfiguration {
         boolean isApart = properties.effectiveStore() != Store.LOCAL
                 && channel.stream().findAny().isEmpty();
         return new CoordinationLifecycle(Phases.MESSAGES, context)
-                .onFirstStart(() -> subscribers.start(isApart))
+                .onFirstStart(() -> subscribers.start(
+                        isApart, context.getBeanProvider(PayloadCodec.class).getIfUnique()))
                 .keepsRunningIf(subscribers::hasAny)
                 .onClose(subscribers::finish);
     }

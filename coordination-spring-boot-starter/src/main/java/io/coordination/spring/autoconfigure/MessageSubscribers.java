@@ -1,14 +1,15 @@
 package io.coordination.spring.autoconfigure;
 
 import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.PayloadCodec;
 import io.coordination.causal.Subscriber;
 import io.coordination.spring.method.SubscriberRegistry;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
@@ -47,7 +48,7 @@ final class MessageSubscribers implements SubscriberRegistry {
     }
 
     /** @param isApart whether there are other instances, and no links to them */
-    void start(boolean isApart) {
+    void start(boolean isApart, @Nullable PayloadCodec codec) {
         beans.orderedStream().forEach(subscribers::add);
         // Without subscribers the application may have several synchronizers
         CrossInstanceSynchronizer synchronizer = hasAny() ? synchronizers.getObject() : synchronizers.getIfUnique();
@@ -60,7 +61,7 @@ final class MessageSubscribers implements SubscriberRegistry {
             log.warn("Messages reach only this instance, as it knows of no others. List them in"
                     + " coordination.peers.members, or ignore this if there is one instance only.");
         }
-        warnOfSeveralTypes();
+        warnOfSeveralTypes(codec);
         logUnusedTopics();
     }
 
@@ -72,20 +73,25 @@ final class MessageSubscribers implements SubscriberRegistry {
     }
 
     /** A payload does not name its type. */
-    private void warnOfSeveralTypes() {
-        Map<String, Set<String>> typesOfTopics = new TreeMap<>();
+    private void warnOfSeveralTypes(@Nullable PayloadCodec codec) {
+        Map<String, Set<Class<?>>> typesOfTopics = new TreeMap<>();
         for (Subscriber<?> subscriber : subscribers) {
             if (subscriber.type() instanceof Class<?> type && type.isRecord()) {
                 typesOfTopics
-                        .computeIfAbsent(subscriber.topic(), topic -> new TreeSet<>())
-                        .add(type.getName());
+                        .computeIfAbsent(subscriber.topic(), topic -> new HashSet<>())
+                        .add(type);
             }
         }
-        typesOfTopics.values().removeIf(types -> types.size() == 1);
+        typesOfTopics
+                .values()
+                .removeIf(types -> types.stream()
+                        .allMatch(one -> types.stream()
+                                .allMatch(other ->
+                                        one == other || codec != null && codec.otherKind(one, other) != null)));
         typesOfTopics.forEach((topic, types) -> log.warn(
-                "Listeners of the topic \"{}\" declare the types {}. Each of them is given every message, read as its own type. Use a topic for each type, or a common interface with @JsonTypeInfo.",
+                "Listeners of the topic \"{}\" declare the types {}, which their properties do not tell apart. A listener may be given messages of another type, read as its own. Use a topic for each type, or a common interface with @JsonTypeInfo.",
                 topic,
-                types));
+                types.stream().map(Class::getName).sorted().toList()));
     }
 
     private void logUnusedTopics() {

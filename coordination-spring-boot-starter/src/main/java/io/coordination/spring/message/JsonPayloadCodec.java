@@ -1,10 +1,14 @@
 package io.coordination.spring.message;
 
 import io.coordination.causal.PayloadCodec;
+import io.coordination.channel.Body;
 import java.io.ByteArrayOutputStream;
 import java.lang.reflect.Type;
 import java.nio.charset.CharacterCodingException;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.SequenceWriter;
 import tools.jackson.databind.json.JsonMapper;
@@ -68,13 +72,24 @@ public final class JsonPayloadCodec implements PayloadCodec {
      */
     @Override
     public Object read(byte[] bytes, Type type) throws CharacterCodingException {
+        return read(bytes, 0, bytes.length, type);
+    }
+
+    @Override
+    public Object read(byte[] array, int offset, int length, Type type) throws CharacterCodingException {
         if (PlainPayloadCodec.takes(type)) {
-            return plain.read(bytes, type);
+            return plain.read(Arrays.copyOfRange(array, offset, offset + length), type);
         }
-        Object value = mapper.readValue(bytes, mapper.constructType(type));
+        Object value = mapper.readValue(array, offset, length, mapper.constructType(type));
         if (value == null) {
             throw new IllegalArgumentException("The payload is null, and not a value of " + type.getTypeName() + ".");
         }
         return value;
+    }
+
+    /** {@inheritDoc} Two types can be told apart if each has a property that the other one lacks. */
+    @Override
+    public @Nullable Predicate<Body> otherKind(Type declared, Type other) {
+        return OtherKind.of(mapper, declared, other);
     }
 }
