@@ -3,7 +3,7 @@ package io.coordination;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The transactions in which callers may be. What depends on the end of one waits for it. */
+/** The transactions in which callers may be. Work that depends on the end of a transaction waits for it. */
 @FunctionalInterface
 public interface Transactions {
 
@@ -41,7 +41,7 @@ public interface Transactions {
     }
 
     /**
-     * Takes the calling thread out of a transaction that has ended while others are told of the end. What is written in it then may be lost.
+     * Takes the calling thread out of a transaction that has ended while others are told of the end. A write in it may then be lost.
      *
      * @return puts the thread back
      */

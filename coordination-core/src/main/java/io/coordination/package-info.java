@@ -1,4 +1,4 @@
-/** What every part of coordination shares: who takes part, and the root of its exceptions. */
+/** Types that all parts share: the id of a process, transactions, and the root of the exceptions. */
 @NullMarked
 package io.coordination;
 

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands one message to its handler, on the calling thread. What the handler throws is reported to observers.
+ * Hands one message to its handler, on the calling thread. An exception of the handler is reported to observers.
  *
  * @param kept keeps dead letters as well; null if they are not given again
  */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Takes the effects of a {@link Broadcast}. What leaves this process is done after the step. */
+/** Takes the effects of a {@link Broadcast}. Messages leave this process after the step. */
 interface Outlet {
 
     /** {@link Broadcast#tick} is to be called at this time, or before. */

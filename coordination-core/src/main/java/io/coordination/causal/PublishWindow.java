@@ -35,7 +35,7 @@ final class PublishWindow {
     }
 
     /**
-     * Handlers have more room. They never wait for it, as the processes that are to make room may wait for them. Nobody else
+     * Handlers have more room. They never wait for it, as the processes that are to make room may wait for them. No other caller
      * publishes while messages {@linkplain #isCrowded pile up}.
      */
     boolean hasRoomForHandler(int bytes) {

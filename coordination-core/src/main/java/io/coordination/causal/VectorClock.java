@@ -230,7 +230,7 @@ public final class VectorClock {
         return j == other.names.length ? -1 : names[i].compareTo(other.names[j]);
     }
 
-    /** {@return all counts together} Whoever happens before another clock has the smaller sum, among the same members. */
+    /** {@return all counts together} A clock that happens before another one has the smaller sum, among the same members. */
     public long sum() {
         long sum = 0;
         for (long count : counts) {

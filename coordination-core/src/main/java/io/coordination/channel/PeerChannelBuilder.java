@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /** Builds a {@link PeerChannel}. Not safe for several threads. */
 public final class PeerChannelBuilder {
 
+    private static final List<Integer> VERSIONS = List.of(1);
+
     final Transport transport;
     final TimeSource time;
     final Scheduler scheduler;
@@ -23,7 +25,7 @@ public final class PeerChannelBuilder {
     private String cluster = "default";
     private String group = "none";
     private Duration maxClockDifference = Duration.ofSeconds(1);
-    private List<Integer> versions = List.of(1);
+
     private @Nullable Secret secret;
 
     /** The transport is closed with the channel. The scheduler is not, and has the scale of {@code time}. */
@@ -64,18 +66,12 @@ public final class PeerChannelBuilder {
         return this;
     }
 
-    /** For tests of later versions. */
-    PeerChannelBuilder versions(List<Integer> versions) {
-        this.versions = List.copyOf(versions);
-        return this;
-    }
-
     /** {@return a channel that says and hears nothing before it is started} */
     public PeerChannel build() {
         return new PeerChannel(this);
     }
 
     LinkIdentity identity() {
-        return new LinkIdentity(self, cluster, group, secret, versions, maxClockDifference, new SecureNonces());
+        return new LinkIdentity(self, cluster, group, secret, VERSIONS, maxClockDifference, new SecureNonces());
     }
 }

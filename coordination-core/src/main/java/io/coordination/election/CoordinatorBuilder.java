@@ -18,7 +18,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What an {@link InstanceCoordinator} is made from. Not safe for several threads. */
+/** Builds an {@link InstanceCoordinator}. Not safe for several threads. */
 public final class CoordinatorBuilder {
 
     private static final int MOST_GROUPS = 1_000;

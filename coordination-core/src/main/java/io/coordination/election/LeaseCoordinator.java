@@ -230,7 +230,7 @@ final class LeaseCoordinator implements InstanceCoordinator {
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
         } catch (ExecutionException | TimeoutException late) {
-            // What has not ended was reported by then. Its leases run out.
+            // Work that has not ended was reported by then. Its leases run out.
             stepper.close();
         }
     }

@@ -1,5 +1,5 @@
 /**
- * One leader of a group of instances at a time. Who leads is decided by a lease; an election before it settles who tries first.
+ * One leader of a group of instances at a time. A lease decides which instance leads; an election before it chooses the instance that tries first.
  * {@link io.coordination.election.InstanceCoordinator} is where to begin.
  */
 @NullMarked

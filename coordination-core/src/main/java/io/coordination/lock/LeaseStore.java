@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * What arbitrates leases: this JVM, a majority of voters, a database, Redis. The only thing that decides who holds.
+ * The arbiter of leases: this JVM, a majority of voters, a database, Redis. The only thing that decides who holds.
  *
  * <p>Threads: called from any thread; for one resource, calls of one manager come in order. A reply may come on any thread,
  * also inside the call.

@@ -1,6 +1,6 @@
 package io.coordination.lock;
 
-/** What happens to the body if its lease is lost. Callbacks come in any case. */
+/** The effect of a lost lease on the body. Callbacks come in any case. */
 public enum OnLost {
     /** The body runs on; when it ends, {@link LeaseLostException} is thrown and a transaction under the lock is not committed. */
     REPORT,

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one process knows and does about one resource: a pure state machine. Time comes in with every step, effects go out, and
+ * The lock of one resource in one process: a pure state machine. Time comes in with every step, effects go out, and
  * {@link #due()} says when the next step is wanted. It reads no clock, takes no lock and calls no other part; one step at a time.
  *
  * <pre>
@@ -233,7 +233,7 @@ class ResourceLock {
         return waiters.queue.size();
     }
 
-    /** What the store has said last of who has the lease elsewhere; null if that is not known. */
+    /** The holder in another process that the store has named last; null if that is not known. */
     AcquireAnswer.@Nullable Busy heldElsewhere() {
         return asking == null ? null : asking.lastBusy();
     }

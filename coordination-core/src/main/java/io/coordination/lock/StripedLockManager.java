@@ -238,7 +238,7 @@ final class StripedLockManager implements DistributedLockManager {
     private Outcome await(Waiter waiter) throws InterruptedException {
         try {
             if (waiter.cameFirst) {
-                // Who holds is likely to be about to hand over.
+                // The holder is likely to be about to hand over.
                 boolean unused = BriefSpin.until(waiter::isDone);
             }
             return waiter.get();

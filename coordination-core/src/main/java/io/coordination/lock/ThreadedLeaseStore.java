@@ -163,7 +163,7 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
             try {
                 calls.execute(() -> runAll(resource, call));
             } catch (RejectedExecutionException full) {
-                // What was added meanwhile is answered by its timer
+                // Calls that were added meanwhile end by their timers
                 following.remove(resource);
                 throw full;
             }

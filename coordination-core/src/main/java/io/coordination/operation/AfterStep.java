@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What follows from one step: collected under the lock of the executor, done after it. Code of users runs on other
+ * The effects of one step: collected under the lock of the executor, done after it. Code of users runs on other
  * threads, so nothing here waits for it.
  */
 final class AfterStep implements Effects {

@@ -92,7 +92,7 @@ public interface AtomicOperationExecutor extends AutoCloseable {
 
     /**
      * Takes no more operations and completes when the last one is over: those that run go on, queued ones are cancelled
-     * except critical ones, or run if it was built so. What still runs when the time for this is up is cancelled, and
+     * except critical ones, or run if it was built so. An operation that still runs when the time for this is up is cancelled, and
      * undone after it has left.
      */
     CompletableFuture<@Nullable Void> shutDown();

@@ -1,6 +1,6 @@
 package io.coordination.operation;
 
-/** What became of the body of an operation, whatever its caller was told. */
+/** The outcome of the body of an operation, whatever its caller was told. */
 public enum BodyOutcome {
     /** It was never run. */
     NOT_STARTED,

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** The lease of an operation: acquired before its body, and kept through its rollback. */
 final class CallLease {
 
-    /** What an operation locks. */
+    /** The lock of an operation. */
     record Lock(Resource resource, LockOptions options) {
 
         Lock {

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** What becomes of the operations that depend on one that has ended: they go on, or are skipped. */
+/** Continues or skips the operations that depend on one that has ended. */
 class Dependents {
 
     private final TurnBook book;

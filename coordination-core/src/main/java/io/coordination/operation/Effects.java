@@ -4,7 +4,7 @@ import io.coordination.time.Moment;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** What follows outside of the {@link Lifecycle} from one of its steps. Called during the step, and done after it. */
+/** Takes the effects of a step of the {@link Lifecycle}. Called during the step, and done after it. */
 interface Effects {
 
     void begun(Turn turn, Moment now);

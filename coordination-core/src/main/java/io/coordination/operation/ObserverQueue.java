@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the observers of an executor what happened, in order. What one of them throws is logged, and the others are told. */
+/** Tells the observers of an executor what happened, in order. An exception of one is logged, and the others are told. */
 final class ObserverQueue {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");

@@ -1,6 +1,6 @@
 package io.coordination.operation;
 
-/** What happens to the turn of an operation whose body does not leave after it was cancelled and its grace has passed. */
+/** The policy for the turn of an operation whose body does not leave after it was cancelled and its grace has passed. */
 public enum OnAbandoned {
     /** It keeps its slot and its key: nothing runs beside it that would not have run beside it before. */
     HOLD,

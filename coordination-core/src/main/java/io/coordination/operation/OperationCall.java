@@ -18,9 +18,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A submitted operation: its handle, the context of its body, and what its threads need beside the {@link Turn}. */
-final class OperationCall<T extends @Nullable Object> extends Turn implements OperationHandle<T>, OperationContext {
+final class OperationCall<T extends @Nullable Object> extends Turn
+        implements ResultFuture.Source, OperationHandle<T>, OperationContext {
 
-    /** What an operation asks of the executor that runs it. */
+    /** The executor that runs the operation. */
     interface Owner {
 
         <R extends @Nullable Object> R locked(Supplier<R> action);
@@ -252,6 +253,11 @@ final class OperationCall<T extends @Nullable Object> extends Turn implements Op
     /** Under the lock of the executor. */
     boolean hasReached(End end) {
         return report != null || end == End.TOLD && run != null && run.isTold;
+    }
+
+    @Override
+    public boolean await(End end, long nanos) throws InterruptedException {
+        return owner.await(this, end, nanos);
     }
 
     /** Completes the result, without the lock. Returns the future whose stages follow; null if there is none. */

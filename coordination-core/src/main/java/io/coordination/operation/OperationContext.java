@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the body of an operation can know and do.
+ * The view that a body has of its operation.
  *
  * <p>Threads: every method may be called from any thread while the body is inside.
  */

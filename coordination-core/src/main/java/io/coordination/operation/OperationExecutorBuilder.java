@@ -44,7 +44,7 @@ public final class OperationExecutorBuilder {
     OperationSurroundings surroundings = (id, operation) -> OperationSurroundings.Surrounding.NONE;
     final List<OperationObserver> observers = new ArrayList<>();
 
-    /** What it is called in logs and meters; not blank. */
+    /** The name in logs and meters; not blank. */
     public OperationExecutorBuilder name(String value) {
         name = Operation.requireValid("The name of an executor", value);
         return this;
@@ -71,7 +71,7 @@ public final class OperationExecutorBuilder {
         return this;
     }
 
-    /** What happens to an operation for which there is no room. Default {@link WhenFull#REJECT}. */
+    /** The policy for an operation for which there is no room. Default {@link WhenFull#REJECT}. */
     public OperationExecutorBuilder whenFull(WhenFull value) {
         whenFull = Objects.requireNonNull(value, "whenFull");
         return this;

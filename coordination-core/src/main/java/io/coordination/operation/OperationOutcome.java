@@ -1,6 +1,6 @@
 package io.coordination.operation;
 
-/** What the caller of an operation was told. Never changes afterwards. */
+/** The outcome that the caller of an operation was told. Never changes afterwards. */
 public enum OperationOutcome {
     /** The body has returned, and its caller was told so. */
     SUCCEEDED,

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param waited from the submission to the turn, or to the end if it never came
  * @param ran from the turn to the end of the body; zero if it never came
  * @param failure what the caller was told went wrong; null if it succeeded
- * @param rollbacks what was undone with this one, in that order: itself, and what had succeeded within it. What failed within it
+ * @param rollbacks what was undone with this one, in that order: itself, and what had succeeded within it. An operation that failed within it
  *     has a report of its own.
  * @param within id of the operation in whose turn it ran; null if it had its own
  * @param endedAt wall clock

@@ -25,11 +25,21 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
         SETTLED
     }
 
-    private final OperationCall<?> call;
+    /** The operation behind the future. */
+    interface Source {
+        String id();
+
+        /** Returns whether it has reached this end in time. */
+        boolean await(End end, long nanos) throws InterruptedException;
+
+        boolean cancel(String reason);
+    }
+
+    private final Source call;
     private final End end;
     private final CompletableFuture<T> said;
 
-    ResultFuture(OperationCall<?> call, End end, CompletableFuture<T> said) {
+    ResultFuture(Source call, End end, CompletableFuture<T> said) {
         this.call = call;
         this.end = end;
         this.said = said;
@@ -88,15 +98,15 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
     @Override
     public T get() throws InterruptedException, ExecutionException {
         if (!isDone()) {
-            call.owner.await(call, end, Long.MAX_VALUE);
+            call.await(end, Long.MAX_VALUE);
         }
         return said.get();
     }
 
     @Override
     public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
-        if (!isDone() && !call.owner.await(call, end, unit.toNanos(timeout))) {
-            throw new TimeoutException("The operation " + call.id + " had not ended in time.");
+        if (!isDone() && !call.await(end, unit.toNanos(timeout))) {
+            throw new TimeoutException("The operation " + call.id() + " had not ended in time.");
         }
         return said.get(timeout, unit);
     }
@@ -106,7 +116,7 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
         boolean isInterrupted = false;
         for (boolean waits = !isDone(); waits; ) {
             try {
-                waits = !call.owner.await(call, end, Long.MAX_VALUE);
+                waits = !call.await(end, Long.MAX_VALUE);
             } catch (InterruptedException e) {
                 isInterrupted = true;
             }

@@ -7,6 +7,6 @@ package io.coordination.operation;
 @FunctionalInterface
 public interface Rollback {
 
-    /** Undoes. What it throws is reported, and the other rollbacks run all the same. */
+    /** Undoes. An exception is reported, and the other rollbacks run all the same. */
     void undo(RollbackContext context) throws Exception;
 }

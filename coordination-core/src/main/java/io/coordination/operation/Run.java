@@ -10,12 +10,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What becomes of one operation after its turn has come. A pure state machine: it is told what happened, and returns
+ * The course of one operation after its turn has come. A pure state machine: it is told what happened, and returns
  * what to do next. An outcome never changes, and nothing is undone while the body runs.
  */
 class Run {
 
-    /** What is due by now, beside the next step. */
+    /** The actions that are due by now, beside the next step. */
     enum Due {
         TELL,
         STOP_BODY,
@@ -331,7 +331,7 @@ class Run {
         undoing.compensations = Turn.with(undoing.compensations, compensation);
     }
 
-    /** What there is to undo after a success, the first to be completed first. */
+    /** The rollbacks that undo a success, the first to be completed first. */
     List<Compensation> completed() {
         List<Compensation> all = new ArrayList<>(undoing.compensations);
         all.add(new Compensation(turn, body, result));

@@ -1,6 +1,6 @@
 package io.coordination.operation;
 
-/** What the thread that runs an operation does next, as its {@link Run} says. */
+/** The next step of the thread that runs an operation, as its {@link Run} says. */
 sealed interface Step {
 
     record Attempt(int number) implements Step {}

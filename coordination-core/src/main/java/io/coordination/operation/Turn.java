@@ -9,7 +9,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the state machines know of one operation: its place in the queue, what it waits for, what it holds. Read and
+ * One operation in the state machines: its place in the queue, what it waits for, what it holds. Read and
  * written under the lock of the executor.
  */
 class Turn {
@@ -59,7 +59,7 @@ class Turn {
     /** Null until its turn comes. */
     @Nullable
     Run run;
-    /** What its thread does first when the turn has come; null once that has begun. */
+    /** The first step of its thread when the turn has come; null once that has begun. */
     @Nullable
     Step next;
     /** Null until it is over. */
@@ -78,7 +78,7 @@ class Turn {
     List<Turn> nested = List.of();
     /** A rollback of the outer operation has started it: the cancellation of the outer body does not concern it. */
     boolean isForRollback;
-    /** What its thread is blocked by. */
+    /** The waits that block its thread. */
     List<Wait> waits = List.of();
 
     /** The thread in whose transaction it takes part; null if in none. */

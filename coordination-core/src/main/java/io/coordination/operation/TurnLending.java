@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a thread does that waits within a turn. It lends the turn to the operation for which it waits, or to one that
+ * Lets a thread wait within a turn. The thread lends the turn to the operation for which it waits, or to one that
  * has to come before that, and to no other. It waits if these run already, and fails if it would wait for itself.
  */
 final class TurnLending {

@@ -258,7 +258,7 @@ class Turns {
         return beside == null ? null : new Wait.OnTurn(beside);
     }
 
-    /** What an operation can do about a wait. */
+    /** Returns the way in which an operation can end a wait. */
     Unblocking unblock(Turn blocked, Wait wait) {
         return new WaitGraph(queue, blocked).search(wait);
     }

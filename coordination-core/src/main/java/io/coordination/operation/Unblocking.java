@@ -2,7 +2,7 @@ package io.coordination.operation;
 
 import java.util.List;
 
-/** What a thread that waits within a turn can do about it. */
+/** Ways to free a thread that waits within a turn. */
 sealed interface Unblocking {
 
     /** Lend the turn to that operation, which is queued. */

@@ -84,7 +84,7 @@ final class UserCode {
         return result;
     }
 
-    /** Runs a rollback. What ended the body does not interrupt it. */
+    /** Runs a rollback. The cause that ended the body does not interrupt it. */
     void runRollback(OperationCall<?> undoes, Rollback rollback, RollbackContext context) {
         InterruptibleThread shield = interruptible();
         shield.shield();

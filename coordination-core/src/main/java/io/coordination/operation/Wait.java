@@ -1,6 +1,6 @@
 package io.coordination.operation;
 
-/** What a thread that runs an operation waits for. */
+/** The cause for which the thread of an operation waits. */
 sealed interface Wait {
 
     /** The end of another operation. */

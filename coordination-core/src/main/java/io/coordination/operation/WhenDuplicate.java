@@ -1,6 +1,6 @@
 package io.coordination.operation;
 
-/** What happens when an operation is given whose id belongs to one that is not over yet. */
+/** The policy for a new operation whose id belongs to one that is not over yet. */
 public enum WhenDuplicate {
     /** The new one is refused. */
     REJECT,

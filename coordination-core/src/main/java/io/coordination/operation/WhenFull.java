@@ -1,6 +1,6 @@
 package io.coordination.operation;
 
-/** What happens when an operation is given and the queue is full. */
+/** The policy for a new operation while the queue is full. */
 public enum WhenFull {
     /** It is refused. */
     REJECT,

@@ -50,7 +50,7 @@ class Claim {
     private long backOff;
     private final Replies replies = new Replies(this);
 
-    /** What answers a renewal was asked at this stamp or later. */
+    /** Only an answer to a request with this stamp or a later one renews the lease. */
     long renewStamp = Long.MIN_VALUE;
 
     Claim(Requester requester, LeaseRequest request, Moment now) {

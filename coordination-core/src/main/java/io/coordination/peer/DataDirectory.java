@@ -18,7 +18,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * What one node keeps across its restarts, in two small files: its last incarnation, and a bound of the token bases that its
+ * The data that one node keeps across its restarts, in two small files: its last incarnation, and a bound of the token bases that its
  * vote has granted. One process uses it at a time; a second one is refused while the first one lives. Safe for any thread.
  */
 public final class DataDirectory implements TokenCeiling, AutoCloseable {

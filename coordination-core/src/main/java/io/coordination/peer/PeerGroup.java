@@ -18,7 +18,7 @@ public record PeerGroup(
 
     static final int MOST_VOTERS = 15;
 
-    /** What is multiplied by a margin later stays far below the end of the range of nanoseconds. */
+    /** A time that is multiplied by a margin later stays far below the end of the range of nanoseconds. */
     private static final Duration LONGEST = Duration.ofDays(1);
 
     public PeerGroup {

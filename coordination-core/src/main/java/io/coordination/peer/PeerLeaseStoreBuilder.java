@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What a process of a group is made from. Not safe for several threads. */
+/** Builds a {@link PeerLeaseStore}. Not safe for several threads. */
 public final class PeerLeaseStoreBuilder {
 
     static final Destination LEASES = new Destination("leases");

@@ -1,6 +1,6 @@
 package io.coordination.peer;
 
-/** What a process of the group may do now. */
+/** Whether a process of the group may vote. */
 public enum PeerState {
     /** Its vote does not count yet, and it asks for nothing. */
     RECOVERING,

@@ -17,7 +17,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a voter knows of one resource: the lease it has granted, the queue behind it, and the floor of its tokens. A live lease
+ * The record of a voter for one resource: the lease it has granted, the queue behind it, and the floor of its tokens. A live lease
  * of another process is never replaced; refusing is always safe. The rules are those of {@code docs/peer-leases.md}.
  */
 class VoterRecord {

@@ -3,7 +3,7 @@ package io.coordination.state;
 /**
  * Is told of changes that have happened, in their order.
  *
- * <p>Threads: whichever made the change, before the next one. What it throws is logged; the state stays changed. It may ask for
+ * <p>Threads: whichever made the change, before the next one. An exception is logged; the state stays changed. It may ask for
  * further transitions, which come after it.
  */
 @FunctionalInterface

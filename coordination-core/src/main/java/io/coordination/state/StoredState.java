@@ -5,7 +5,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a store has of something whose state several instances change.
+ * A shared state as its store keeps it.
  *
  * @param state as text
  * @param version how often it has changed

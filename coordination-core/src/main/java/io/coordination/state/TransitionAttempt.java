@@ -27,7 +27,7 @@ final class TransitionAttempt<S, E> {
     /** COMMITTED or TIMED_OUT, whichever comes first. */
     private final AtomicReference<@Nullable TransitionStatus> end = new AtomicReference<>();
 
-    /** What undoes the actions, the latest first. Made when there is one. */
+    /** The rollbacks of the actions, the latest first. Made when there is one. */
     private @Nullable Deque<Work<S, E>> rollbacks;
 
     private @Nullable Transition<S, E> begun;

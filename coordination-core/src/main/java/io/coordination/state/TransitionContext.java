@@ -2,7 +2,7 @@ package io.coordination.state;
 
 import org.jspecify.annotations.Nullable;
 
-/** What guards and actions know about their transition. Threads: that of the guard or action. */
+/** The view that guards and actions have of their transition. Threads: that of the guard or action. */
 public interface TransitionContext<S, E> {
 
     /** Returns the key of a {@linkplain SharedStates shared} state, and the name of any other, such as {@code order 17}; empty if it is not known. */

@@ -47,11 +47,11 @@ import org.springframework.core.annotation.AliasFor;
  * key is held until that has ended, and the rollback runs afterwards, also if only the transaction was rolled back. Each call that {@code @Async}
  * passes on is an operation on the thread that runs it, each attempt of {@code @Retryable} is one of its own.
  *
- * <p>What cannot work (a private, static or final method, an unreadable expression, a wrong duration, an unknown name or a circle
+ * <p>An annotation that cannot work (a private, static or final method, an unreadable expression, a wrong duration, an unknown name or a circle
  * in {@link #dependsOn()}, a rollback method that does not fit) stops the application at start-up. A call from within the same
  * object does not pass through the proxy.
  *
- * <p>Durations are written as {@code 5s}, {@code 100ms} or {@code PT5S}; in texts {@code ${...}} stands for a property. What is not
+ * <p>Durations are written as {@code 5s}, {@code 100ms} or {@code PT5S}; in texts {@code ${...}} stands for a property. An attribute that is not
  * given here is as the executor has it by default.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})

@@ -25,7 +25,7 @@ import org.springframework.core.annotation.AliasFor;
  * <p>Each instance is given each message. Calls pass through the proxy of the bean, so that {@code @Transactional} and {@link WithLock} work. The
  * bean is looked up for each message: a lazy one is created by the first.
  *
- * <p>What cannot work (a private or static method, other parameters, a result, a wrong duration, two listeners of one name) stops the
+ * <p>An annotation that cannot work (a private or static method, other parameters, a result, a wrong duration, two listeners of one name) stops the
  * application at start-up.
  *
  * <p>Durations are written as {@code 5s}, {@code 100ms} or {@code PT5S}; in texts {@code ${...}} stands for a property. {@code

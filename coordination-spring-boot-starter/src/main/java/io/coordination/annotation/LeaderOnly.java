@@ -41,7 +41,7 @@ public @interface LeaderOnly {
     /** {@return what happens on an instance that does not lead} */
     Elsewhere elsewhere() default Elsewhere.SKIP;
 
-    /** What happens on an instance that does not lead. */
+    /** The policy for a call on an instance that does not lead. */
     enum Elsewhere {
         /** Nothing. For methods that return void or {@code Optional}, which is empty then. */
         SKIP,

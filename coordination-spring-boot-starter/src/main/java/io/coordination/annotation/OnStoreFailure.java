@@ -1,6 +1,6 @@
 package io.coordination.annotation;
 
-/** What happens to the call of a method whose lock is not obtained because the store that arbitrates does not answer. */
+/** The policy for the call of a method whose lock is not obtained because the store that arbitrates does not answer. */
 public enum OnStoreFailure {
     /** The call ends with {@link io.coordination.lock.LockNotAcquiredException}. */
     FAIL,

@@ -1,6 +1,6 @@
 package io.coordination.annotation;
 
-/** What happens to the call of a method whose lock is not obtained because others hold it. */
+/** The policy for the call of a method whose lock is not obtained because others hold it. */
 public enum WhenBusy {
     /** The call ends with {@link io.coordination.lock.LockNotAcquiredException}. */
     FAIL,

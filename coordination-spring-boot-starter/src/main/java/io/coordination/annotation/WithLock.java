@@ -34,11 +34,11 @@ import org.springframework.core.annotation.AliasFor;
  * lock until that transaction has completed.
  *
  * <p>As with every Spring proxy, a call from within the same object does not pass through it; {@link
- * io.coordination.lock.DistributedLockManager#run} serves there. What cannot work (a private, static or final method, an
+ * io.coordination.lock.DistributedLockManager#run} serves there. An annotation that cannot work (a private, static or final method, an
  * unreadable key, a wrong duration) stops the application at start-up.
  *
  * <p>Durations are written as {@code 5s}, {@code 100ms} or {@code PT5S}; in texts {@code ${...}} stands for a property.
- * What is not given here is as {@code coordination.locks} says; {@code coordination.locks.names.<name>} goes before both.
+ * An attribute that is not given here is as {@code coordination.locks} says; {@code coordination.locks.names.<name>} goes before both.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)

@@ -1,4 +1,4 @@
-/** What an application writes on its methods. */
+/** The annotations of the starter. */
 @NullMarked
 package io.coordination.annotation;
 

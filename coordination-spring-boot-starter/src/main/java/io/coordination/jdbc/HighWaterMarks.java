@@ -17,7 +17,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 final class HighWaterMarks {
 
     /**
-     * What the table is like, and what its user says in messages.
+     * The layout of the table, and the words for its errors.
      *
      * @param script that creates the table
      * @param application owner of the rows; empty to share them

@@ -19,7 +19,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * Remembers which messages each subscriber has handled, in the database of the application. The last number of each sender is
  * written in the transaction in which the handler runs: however the process ends, the database has both or neither.
  *
- * <p>A handler that is {@code @Transactional} takes part in that transaction, unless it asks for a new one. What a handler does
+ * <p>A handler that is {@code @Transactional} takes part in that transaction, unless it asks for a new one. Work that a handler does
  * elsewhere, such as sending a mail, is not undone by a rollback, and may be repeated.
  *
  * <p>The record belongs to a node id: the next process of the node continues with it. While an earlier one still

@@ -88,7 +88,7 @@ final class Outcome implements TransactionSynchronization {
                 : Map.of();
     }
 
-    /** Until all listeners were called, Spring still offers the connections of the ended transaction. What is written on them then may be lost. */
+    /** Until all listeners were called, Spring still offers the connections of the ended transaction. A write on them may then be lost. */
     static Runnable hideTransaction() {
         Map<Object, Object> resources = Map.copyOf(TransactionSynchronizationManager.getResourceMap());
         boolean wasActive = TransactionSynchronizationManager.isActualTransactionActive();

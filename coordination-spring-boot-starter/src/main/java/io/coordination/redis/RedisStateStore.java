@@ -11,7 +11,7 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
 /**
- * Keeps shared states in one Redis, each write as one script. What Redis has not copied or stored when it fails is lost; see {@link RedisLeaseStore}. States do not expire:
+ * Keeps shared states in one Redis, each write as one script. A write that Redis has not copied or stored when it fails is lost; see {@link RedisLeaseStore}. States do not expire:
  * delete those that are no longer needed.
  *
  * <p>Threads: any. Blocking: until Redis has answered.

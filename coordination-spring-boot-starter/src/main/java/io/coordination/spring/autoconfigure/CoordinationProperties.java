@@ -64,7 +64,7 @@ public record CoordinationProperties(
         rules.check();
     }
 
-    /** What may arbitrate leases. */
+    /** The kinds of lease store. */
     public enum Store {
         /** The JVM of the application: its threads exclude each other, other instances are not seen. */
         LOCAL,
@@ -76,7 +76,7 @@ public record CoordinationProperties(
         REDIS
     }
 
-    /** What arbitrates, where nothing is said about it too. */
+    /** The configured store, or the default. */
     Store effectiveStore() {
         if (store == null || store == Store.PEERS && !peers.enabled()) {
             return peers.members().isEmpty() ? Store.LOCAL : Store.PEERS;

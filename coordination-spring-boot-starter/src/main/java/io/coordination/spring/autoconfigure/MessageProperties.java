@@ -76,7 +76,7 @@ public record MessageProperties(
         }
     }
 
-    /** What the synchronizer is built with. */
+    /** The settings of the synchronizer. */
     MessageSettings settings() {
         return new MessageSettings(window, unhandledBytes.toBytes(), bufferedBytes.toBytes(), patience);
     }

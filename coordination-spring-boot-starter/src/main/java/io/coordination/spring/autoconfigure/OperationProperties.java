@@ -59,7 +59,7 @@ public record OperationProperties(
         @DefaultValue Shutdown shutdown) {
 
     /**
-     * What happens to operations when the application closes.
+     * The policy for operations when the application closes.
      *
      * @param timeout How long running operations may go on when the application closes, before they are cancelled; it cannot be 0.
      * @param runQueued Whether queued operations still run when the application closes. Critical ones do in any case.

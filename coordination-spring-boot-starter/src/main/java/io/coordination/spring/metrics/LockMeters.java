@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The meters of locks, tagged with the name of the lock and never with a key. After 1000 names, all further ones share the name {@code (other)}. What happens before
+ * The meters of locks, tagged with the name of the lock and never with a key. After 1000 names, all further ones share the name {@code (other)}. An event before
  * {@link #bindTo} is in the gauges, but not in timers and counters.
  */
 public final class LockMeters implements LockObserver, LockNameListener {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The meters of messages, tagged with topics and names of subscribers. After 1000 topics, and after 1000 subscribers, all further ones share the name {@code
- * (other)}. What happens before {@link #bindTo} is not recorded.
+ * (other)}. An event before {@link #bindTo} is not recorded.
  */
 public final class MessageMeters implements MessageObserver {
 
