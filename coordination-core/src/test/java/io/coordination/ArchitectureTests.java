@@ -81,6 +81,7 @@ class ArchitectureTests {
             io.coordination.channel.Cause
             io.coordination.channel.Channel
             io.coordination.channel.ChannelCounts
+            io.coordination.channel.Contact
             io.coordination.channel.Destination
             io.coordination.channel.Frame
             io.coordination.channel.Greeting
@@ -96,6 +97,10 @@ class ArchitectureTests {
             io.coordination.channel.Transport
             io.coordination.channel.WireReader
             io.coordination.channel.WireWriter
+            io.coordination.discovery.DirectTransport
+            io.coordination.discovery.Discovery
+            io.coordination.discovery.Mailbox
+            io.coordination.discovery.Registry
             io.coordination.election.Candidate
             io.coordination.election.CoordinatorBuilder
             io.coordination.election.ElectionObserver

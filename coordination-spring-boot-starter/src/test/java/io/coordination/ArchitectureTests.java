@@ -48,7 +48,13 @@ class ArchitectureTests {
             io.coordination.jdbc.JdbcInbox
             io.coordination.jdbc.JdbcLeaseStore
             io.coordination.jdbc.JdbcOutbox
+            io.coordination.jdbc.JdbcRegistry
+            io.coordination.jdbc.MailboxTable
             io.coordination.jdbc.OutboxTable
+            io.coordination.jdbc.TableMailbox
+            io.coordination.redis.RedisMailbox
+            io.coordination.redis.RedisRegistry
+            io.coordination.spring.autoconfigure.CoordinationDiscoveryAutoConfiguration
             io.coordination.spring.autoconfigure.JdbcOutboxAutoConfiguration
             io.coordination.jdbc.LockTable
             io.coordination.jdbc.JdbcStateStore
@@ -132,6 +138,7 @@ class ArchitectureTests {
             io.coordination.spring.surroundings.LayeredSurroundings
             io.coordination.spring.surroundings.LogKeys
             io.coordination.spring.surroundings.PropagatedContext
+            io.coordination.stomp.DirectLinks
             io.coordination.stomp.StompTransport
             """;
 

@@ -65,7 +65,9 @@ record Arrivals(
         if (log.delivered() == before) {
             heldBack(log, message, now);
         }
-        repair.look(log, log.delivered() > before, now);
+        if (log.delivered() == before || log.next() != null) {
+            repair.look(log, false, now);
+        }
         if (log.bytes() > settings.unhandledBytes() && processes.isLinked(log.sender)) {
             log.trim(settings.unhandledBytes());
         }

@@ -125,6 +125,10 @@ final class Deliveries implements CausalOrder.Senders<ProcessId> {
         }
         VectorClock clock = clock(log, message);
         log.deliver(clock);
+        if (log.next() == null) {
+            // The message of another sender may have freed this one. Its next gap must not wait for a digest
+            repair.look(log, true, now);
+        }
         if (log.delivered() == 1) {
             stability.hasNewSender();
         }

@@ -148,7 +148,9 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
                         .filter(Objects::nonNull)
                         .forEach(process -> broadcast.linked(process, now));
                 broadcast.start(
-                        channel == null, members.stream().map(Member::node).toList(), now);
+                        channel == null || channel.discovers() && members.isEmpty(),
+                        members.stream().map(Member::node).toList(),
+                        now);
             }
         });
     }

@@ -28,6 +28,11 @@ public interface Channel {
     /** {@return the other nodes that are configured or have been linked of late, by node id} */
     List<Member> members();
 
+    /** {@return whether members are discovered} Then a process without members is alone, and need not wait for others. */
+    default boolean discovers() {
+        return false;
+    }
+
     /**
      * Takes messages.
      *

@@ -27,6 +27,8 @@ public record Greeting(SortedMap<String, String> fields) {
     static final String NONCE = "nonce";
     static final String VERSIONS = "versions";
     static final String CLOCK = "clock";
+    static final String TO = "to";
+    static final String RANK = "rank";
 
     public Greeting {
         fields = Collections.unmodifiableSortedMap(new TreeMap<>(fields));

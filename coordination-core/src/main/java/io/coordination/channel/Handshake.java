@@ -23,16 +23,19 @@ final class Handshake {
     private @Nullable Greeting acceptor;
     private @Nullable Greeting theirs;
     private @Nullable ProcessId other;
+    private @Nullable Secret secret;
     int version;
+    int rank;
     private Moment greeted = new Moment(0, 0);
 
     Handshake(LinkIdentity own) {
         this.own = own;
+        this.secret = own.secret();
     }
 
     /** Refuses a pipe without certificates if there is no secret either. */
     void requireProvable(boolean certified) throws LinkRefusedException {
-        if (own.secret() == null && !certified) {
+        if (secret == null && own.secrets() == null && !certified) {
             throw new LinkRefusedException(
                     Cause.SECRET,
                     "it showed no certificate, and there is no secret. Set coordination.peers.secret,"
@@ -48,6 +51,11 @@ final class Handshake {
 
     Frame.Proof answer(Frame.Welcome welcome, String expected, Moment now) throws LinkRefusedException {
         acceptor = welcome.greeting();
+        Route route = own.route();
+        if (route != null) {
+            rank = route.rank;
+            findSecret(Objects.requireNonNull(route.process));
+        }
         require(welcome.proof(), Role.ACCEPTOR);
         learn(acceptor);
         if (!process().nodeId().equals(expected)) {
@@ -66,7 +74,45 @@ final class Handshake {
         // Refused before the proof: nothing of this is secret, and the reason helps to correct the configuration
         learn(dialer);
         requireClock(dialer, null, now);
+        if (own.secrets() != null) {
+            acceptDiscovered(dialer);
+        }
         return new Frame.Welcome(acceptor, proof(Role.ACCEPTOR));
+    }
+
+    private void acceptDiscovered(Greeting hello) throws LinkRefusedException {
+        String to = hello.fields().getOrDefault(Greeting.TO, "a listed member");
+        if (!to.equals(own.self().toString())) {
+            String reason = process() + " looks for " + to + " at an address that belongs to " + own.self() + " now.";
+            // The dialer has not heard of a restart yet
+            throw to.startsWith(own.self().nodeId() + "/")
+                    ? LinkRefusedException.forNow(reason)
+                    : new LinkRefusedException(
+                            Cause.IDENTITY,
+                            reason + " If this goes on, give each instance its own coordination.peers.advertise.");
+        }
+        try {
+            rank = Integer.parseInt(hello.required(Greeting.RANK));
+        } catch (NumberFormatException e) {
+            throw new LinkRefusedException(Cause.MALFORMED, "its rank cannot be read.");
+        }
+        findSecret(process());
+    }
+
+    private void findSecret(ProcessId with) throws LinkRefusedException {
+        secret = Objects.requireNonNull(own.secrets()).apply(with);
+        if (secret == null) {
+            throw LinkRefusedException.forNow(own.self() + " has not found " + with + " in its store.");
+        }
+    }
+
+    /** The cipher for the messages of one end; null between listed nodes. */
+    @Nullable
+    MessageCipher cipher(Role sender) {
+        return own.secrets() == null || secret == null
+                ? null
+                : new MessageCipher(
+                        secret.key(sender, Objects.requireNonNull(dialer), Objects.requireNonNull(acceptor)));
     }
 
     void check(Frame.Proof proof) throws LinkRefusedException {
@@ -75,6 +121,10 @@ final class Handshake {
 
     ProcessId process() {
         return Objects.requireNonNull(other);
+    }
+
+    boolean isWithDiscovered() {
+        return own.secrets() != null;
     }
 
     boolean isSameGroup() {
@@ -91,6 +141,11 @@ final class Handshake {
                 Greeting.VERSIONS, own.versions().stream().map(String::valueOf).collect(Collectors.joining(",")));
         fields.put(Greeting.CLOCK, Long.toString(now.micros()));
         fields.put(Greeting.NONCE, own.nonces().get());
+        Route route = own.route();
+        if (route != null) {
+            fields.put(Greeting.TO, String.valueOf(route.process));
+            fields.put(Greeting.RANK, Integer.toString(route.rank));
+        }
         return Greeting.of(fields);
     }
 
@@ -101,7 +156,9 @@ final class Handshake {
             throw new LinkRefusedException(
                     Cause.CLUSTER,
                     "it is of cluster \"" + cluster + "\", and " + own.self().nodeId() + " of \"" + own.cluster()
-                            + "\". Give all instances the same coordination.peers.cluster, or this one other members.");
+                            + (own.secrets() != null
+                                    ? "\". The address belongs to another application now. If this goes on, check coordination.peers.advertise."
+                                    : "\". Give all instances the same coordination.peers.cluster, or this one other members."));
         }
         other = theirs.process();
         theirs.required(Greeting.NONCE);
@@ -157,12 +214,12 @@ final class Handshake {
     private String proof(Role whose) {
         Greeting hello = Objects.requireNonNull(dialer);
         Greeting welcome = Objects.requireNonNull(acceptor);
-        return own.secret() == null ? "" : own.secret().proof(whose, hello, welcome);
+        return secret == null ? "" : secret.proof(whose, hello, welcome);
     }
 
     private void require(String proof, Role whose) throws LinkRefusedException {
         // Takes the same time for every wrong proof
-        if (own.secret() != null && !MessageDigest.isEqual(proof(whose).getBytes(UTF_8), proof.getBytes(UTF_8))) {
+        if (secret != null && !MessageDigest.isEqual(proof(whose).getBytes(UTF_8), proof.getBytes(UTF_8))) {
             throw new LinkRefusedException(
                     Cause.SECRET,
                     "it does not know the secret of " + own.self().nodeId()

@@ -62,6 +62,8 @@ final class Link {
     private long lastHeard;
     private double framesLeft = LinkLimits.FRAMES_PER_SECOND;
     private int strikes;
+    private @Nullable MessageCipher sending;
+    private @Nullable MessageCipher receiving;
     private @Nullable Duration roundTrip;
     private @Nullable Duration clockDifference;
 
@@ -128,7 +130,15 @@ final class Link {
     }
 
     void tick(Moment now) {
-        if (state.isInHandshake() && now.nanos() >= deadline) {
+        if (state == LinkState.OPENING && !dialed.isEmpty() && now.nanos() >= deadline) {
+            end(
+                    null,
+                    "its address did not answer within " + LinkLimits.HANDSHAKE.toSeconds()
+                            + " s: check that the instance runs, and the firewalls in between.",
+                    false);
+        } else if (state == LinkState.GREETED && handshake.isWithDiscovered() && now.nanos() >= deadline) {
+            end(null, "it did not answer within " + LinkLimits.HANDSHAKE.toSeconds() + " s.", false);
+        } else if (state.isInHandshake() && now.nanos() >= deadline) {
             refuse(new LinkRefusedException(
                     Cause.TOO_LATE, "it did not show who it is within " + LinkLimits.HANDSHAKE.toSeconds() + " s."));
         } else if (state == LinkState.UP) {
@@ -143,7 +153,9 @@ final class Link {
 
     /** Says whether the message was taken. */
     boolean offer(Lane lane, Destination destination, Body body) {
-        return state == LinkState.UP && out.offer(lane, destination, body);
+        return state == LinkState.UP
+                && (sending == null || body.length() <= Body.LONGEST - MessageCipher.TAG_BYTES)
+                && out.offer(lane, destination, body);
     }
 
     void goodbye(String reason) {
@@ -156,7 +168,10 @@ final class Link {
     }
 
     List<Frame> next() {
-        return out.next();
+        List<Frame> frames = out.next();
+        return sending == null || frames.isEmpty()
+                ? frames
+                : frames.stream().map(sending::encrypt).toList();
     }
 
     boolean isClosed() {
@@ -183,7 +198,7 @@ final class Link {
                     "it said " + frame.getClass().getSimpleName() + " where a link is " + state.name() + ".");
         }
         if (frame instanceof Frame.Message message) {
-            messages.add(message);
+            messages.add(receiving == null ? message : receiving.decrypt(message));
             if (message.lane() == Lane.DATA) {
                 out.acknowledge(message);
             }
@@ -215,6 +230,8 @@ final class Link {
     }
 
     private void up(Moment now) {
+        sending = handshake.cipher(dialed.isEmpty() ? Role.ACCEPTOR : Role.DIALER);
+        receiving = handshake.cipher(dialed.isEmpty() ? Role.DIALER : Role.ACCEPTOR);
         state = LinkState.UP;
         nextPing = now.nanos();
         listener.up();

@@ -3,6 +3,7 @@ package io.coordination.channel;
 import io.coordination.ProcessId;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param secret null if certificates prove who may link
  * @param versions of the protocol, the highest last
  * @param nonces random texts, never the same twice
+ * @param secrets of discovered processes, which replace {@code secret}; null if nodes are listed
+ * @param route on which this end dials; null if the other end dials
  */
 record LinkIdentity(
         ProcessId self,
@@ -21,4 +24,22 @@ record LinkIdentity(
         @Nullable Secret secret,
         List<Integer> versions,
         Duration maxClockDifference,
-        Supplier<String> nonces) {}
+        Supplier<String> nonces,
+        @Nullable Function<ProcessId, @Nullable Secret> secrets,
+        @Nullable Route route) {
+
+    LinkIdentity(
+            ProcessId self,
+            String cluster,
+            String group,
+            @Nullable Secret secret,
+            List<Integer> versions,
+            Duration maxClockDifference,
+            Supplier<String> nonces) {
+        this(self, cluster, group, secret, versions, maxClockDifference, nonces, null, null);
+    }
+
+    LinkIdentity towardsDiscovered(Function<ProcessId, @Nullable Secret> known, @Nullable Route dialed) {
+        return new LinkIdentity(self, cluster, group, null, versions, maxClockDifference, nonces, known, dialed);
+    }
+}

@@ -15,6 +15,18 @@ final class LinkLimits {
     static final Duration FIRST_RETRY = Duration.ofMillis(100);
 
     static final Duration LONGEST_RETRY = Duration.ofSeconds(3);
+    /** As {@link #LONGEST_RETRY}, for direct addresses while there is a link through the store. */
+    static final Duration LONGEST_RETRY_BESIDE_STORE = Duration.ofSeconds(30);
+
+    /** Between the first attempts at two addresses of a node. */
+    static final Duration NEXT_ADDRESS = Duration.ofMillis(200);
+
+    /** A node whose direct addresses are silent for so long is dialed through the store. */
+    static final Duration STORE_AFTER = Duration.ofMillis(800);
+
+    /** Since a discovered process was last heard. */
+    static final Duration DISCOVERED_GONE_AFTER = Duration.ofSeconds(8);
+
     static final int FRAMES_PER_SECOND = 100_000;
     static final int LANE_BYTES = 4 << 20;
 

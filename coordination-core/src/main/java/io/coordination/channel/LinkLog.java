@@ -34,7 +34,9 @@ final class LinkLog {
 
     void changed(MemberChange change) {
         Member now = change.now();
-        if (now.state() == MemberState.UP) {
+        if (now.state() == MemberState.UP && now.detour() != null) {
+            log.info("{} is linked through the store, which is slower: {}", now.process(), now.detour());
+        } else if (now.state() == MemberState.UP) {
             log.info("{} is linked", now.process());
         } else if (change.before().state() == MemberState.UP || now.state() == MemberState.GONE) {
             log.info("{} is {}: {}", now.node(), now.state(), now.problem() == null ? "it is silent." : now.problem());

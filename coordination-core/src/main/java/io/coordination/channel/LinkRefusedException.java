@@ -1,16 +1,31 @@
 package io.coordination.channel;
 
+import org.jspecify.annotations.Nullable;
+
 /** A link is refused. Never leaves the package. */
 final class LinkRefusedException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    final Cause kind;
+    private static final String FOR_NOW = "not now: ";
+
+    /** Null if nothing is wrong. */
+    final @Nullable Cause kind;
+
     final String reason;
 
-    LinkRefusedException(Cause kind, String reason) {
+    LinkRefusedException(@Nullable Cause kind, String reason) {
         super(reason, null, false, false);
         this.kind = kind;
         this.reason = reason;
+    }
+
+    /** A refusal that is part of finding a link. Neither end logs it. */
+    static LinkRefusedException forNow(String reason) {
+        return new LinkRefusedException(null, FOR_NOW + reason);
+    }
+
+    static boolean isForNow(String reason) {
+        return reason.startsWith(FOR_NOW);
     }
 }

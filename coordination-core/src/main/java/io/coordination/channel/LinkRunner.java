@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class LinkRunner implements Pipe.Listener, Link.Listener {
 
-    /** The node that this process dials; empty if the other end dials. */
-    final String dialed;
-
     private final Link.Listener listener;
     private final TimeSource time;
     private final Link link;
@@ -36,12 +33,13 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
     // Written under the lock, and read without it by the channel
     volatile String remote = "";
     volatile long lastHeard;
+    volatile int rank;
 
     /** The process at the other end, once it was admitted. */
     volatile @Nullable ProcessId process;
 
     LinkRunner(String dialed, Function<LinkRunner, Link.Listener> listener, LinkIdentity own, TimeSource time) {
-        this.dialed = dialed;
+
         this.time = time;
         Moment now = time.now();
         this.lastHeard = now.nanos();
@@ -132,6 +130,7 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
 
     @Override
     public void admit(ProcessId other) throws LinkRefusedException {
+        rank = link.handshake.rank;
         listener.admit(other);
         process = other;
     }

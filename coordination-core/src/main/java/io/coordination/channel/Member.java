@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param clockDifference how far its wall clock is ahead of this one's, give or take half a round trip; null if unknown
  * @param sameGroup whether it has the same voters and times; null if unknown
  * @param problem why it is not linked, for people; null while it is
+ * @param detour why its link goes through the store, for people; null if it does not
  */
 public record Member(
         String node,
@@ -23,7 +24,21 @@ public record Member(
         @Nullable Duration roundTrip,
         @Nullable Duration clockDifference,
         @Nullable Boolean sameGroup,
-        @Nullable String problem) {
+        @Nullable String problem,
+        @Nullable String detour) {
+
+    /** A member that is not linked through the store. */
+    public Member(
+            String node,
+            @Nullable ProcessId process,
+            MemberState state,
+            @Nullable URI address,
+            @Nullable Duration roundTrip,
+            @Nullable Duration clockDifference,
+            @Nullable Boolean sameGroup,
+            @Nullable String problem) {
+        this(node, process, state, address, roundTrip, clockDifference, sameGroup, problem, null);
+    }
 
     /** {@return the process to which there is a link; null if there is none} */
     public @Nullable ProcessId linked() {

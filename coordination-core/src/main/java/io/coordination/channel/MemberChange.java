@@ -3,7 +3,7 @@ package io.coordination.channel;
 import io.coordination.ProcessId;
 import org.jspecify.annotations.Nullable;
 
-/** Another node is in another state than before, or another process of it is linked. */
+/** Another node is in another state than before, another process of it is linked, or its link takes another way. */
 public record MemberChange(Member before, Member now) {
 
     /** {@return the process to which there is a link from now on; null if none has come} */

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -33,9 +34,10 @@ public final class PeerChannel implements Channel, AutoCloseable {
     private final Scheduler scheduler;
     private final Transport transport;
     private final boolean listens;
+    private final @Nullable Runnable onUnknown;
     private final Map<Destination, Receiver> receivers = new ConcurrentHashMap<>();
     private final List<Consumer<? super MemberChange>> watchers = new CopyOnWriteArrayList<>();
-    private final Set<LinkRunner> links = ConcurrentHashMap.newKeySet();
+    private final Set<LinkRunner> links = new CopyOnWriteArraySet<>();
     private final ChannelCounts counts = new ChannelCounts();
     private final EffectQueue effects = new EffectQueue();
     private final ReentrantLock lock = new ReentrantLock();
@@ -53,9 +55,9 @@ public final class PeerChannel implements Channel, AutoCloseable {
         this.scheduler = from.scheduler;
         this.transport = from.transport;
         String self = own.self().nodeId();
-        this.listens = from.members.containsKey(self);
-        this.membership =
-                new Membership(self, from.members, !listens, change -> effects.add(() -> tell(change)), time.now());
+        this.onUnknown = from.onUnknown;
+        this.listens = onUnknown != null || from.members.containsKey(self);
+        this.membership = new Membership(self, from.members, !listens, change -> effects.add(() -> tell(change)));
     }
 
     /**
@@ -65,9 +67,36 @@ public final class PeerChannel implements Channel, AutoCloseable {
      */
     public void start() {
         if (listens) {
-            transport.listen(() -> open(""));
+            transport.listen(() -> open(null));
         }
         tick();
+    }
+
+    /** Links with these processes from now on. Links with others stay while they work. Only if it {@link #discovers}. */
+    public void discovered(List<Contact> contacts) {
+        locked(() -> {
+            membership.discovered(contacts, time.now());
+            return null;
+        });
+        wake(time.nanos());
+    }
+
+    /** Ends all links, and tells the other ends why. */
+    public void disconnect(String reason) {
+        links.forEach(link -> link.goodbye(reason));
+    }
+
+    @Override
+    public boolean discovers() {
+        return onUnknown != null;
+    }
+
+    private @Nullable Secret secretOf(ProcessId process) {
+        Secret secret = locked(() -> membership.secretOf(process));
+        if (secret == null && onUnknown != null) {
+            effects.add(onUnknown);
+        }
+        return secret;
     }
 
     @Override
@@ -144,13 +173,18 @@ public final class PeerChannel implements Channel, AutoCloseable {
             return before;
         });
         if (!wasClosed) {
-            links.forEach(link -> link.goodbye(own.self() + " is shutting down."));
+            disconnect(own.self() + " is shutting down.");
             transport.close();
         }
     }
 
-    private LinkRunner open(String dialed) {
-        LinkRunner link = new LinkRunner(dialed, LinkEvents::new, own, time);
+    /** @param route null if the other end dials */
+    private LinkRunner open(@Nullable Route route) {
+        LinkRunner link = new LinkRunner(
+                route == null ? "" : route.node,
+                opened -> new LinkEvents(opened, route),
+                discovers() ? own.towardsDiscovered(this::secretOf, route) : own,
+                time);
         links.add(link);
         wake(link.due());
         return link;
@@ -158,12 +192,8 @@ public final class PeerChannel implements Channel, AutoCloseable {
 
     private void tick() {
         links.forEach(LinkRunner::tick);
-        List<Membership.Peer> toDial = locked(() -> closed ? List.of() : membership.tick(time.now()));
-        for (Membership.Peer peer : toDial) {
-            if (peer.address != null) {
-                transport.dial(peer.address, open(peer.node));
-            }
-        }
+        List<Route> toDial = locked(() -> closed ? List.of() : membership.tick(time.now()));
+        toDial.forEach(route -> transport.dial(route.address, open(route)));
         effects.run();
         long pings = links.stream().mapToLong(LinkRunner::due).min().orElse(Long.MAX_VALUE);
         long check = time.nanos() + LinkLimits.PING_INTERVAL.toNanos();
@@ -208,7 +238,10 @@ public final class PeerChannel implements Channel, AutoCloseable {
 
         private final LinkRunner link;
 
-        LinkEvents(LinkRunner link) {
+        private final @Nullable Route route;
+
+        LinkEvents(LinkRunner link, @Nullable Route route) {
+            this.route = route;
             this.link = link;
         }
 
@@ -293,22 +326,25 @@ public final class PeerChannel implements Channel, AutoCloseable {
         public void ended(@Nullable Cause cause, String reason, boolean said) {
             links.remove(link);
             ProcessId process = link.process;
-            boolean hasFailedToDial = process == null && !link.dialed.isEmpty();
+            Route failed = process == null ? route : null;
             if (cause != null) {
                 counts.count(cause).increment();
             }
-            if (hasFailedToDial) {
+            if (failed != null && !LinkRefusedException.isForNow(reason)) {
                 counts.dialFailures.increment();
             }
             long due = locked(() -> {
                 Moment now = time.now();
                 if (cause != null) {
-                    String other = process != null ? process.toString() : hasFailedToDial ? link.dialed : link.remote;
+                    String other = process != null ? process.toString() : failed != null ? failed.node : link.remote;
                     log.refused(cause, other, reason, now);
                 }
                 membership.ended(link, reason, said, now);
-                if (hasFailedToDial && membership.dialFailed(link.dialed, reason, now)) {
-                    log.noLink(link.dialed, reason, said);
+                if (route != null) {
+                    route.isDialing = false;
+                }
+                if (failed != null && membership.dialFailed(failed, reason, now) && !closed) {
+                    log.noLink(failed.node, reason, said);
                 }
                 return membership.due();
             });

@@ -21,6 +21,10 @@ public final class PeerChannelBuilder {
     final TimeSource time;
     final Scheduler scheduler;
     Map<String, URI> members = Map.of();
+
+    @Nullable
+    Runnable onUnknown;
+
     private final ProcessId self;
     private String cluster = "default";
     private String group = "none";
@@ -39,6 +43,17 @@ public final class PeerChannelBuilder {
     /** Sets the addresses of the nodes that can be dialed, by node id, this one included if it can. Of two, that with the smaller id dials. */
     public PeerChannelBuilder members(Map<String, URI> members) {
         this.members = new TreeMap<>(members);
+        return this;
+    }
+
+    /**
+     * Links with the processes that are given to {@link PeerChannel#discovered}, instead of listed ones. Messages are encrypted, and
+     * have to be 16 bytes shorter than {@link Body#LONGEST}.
+     *
+     * @param onUnknown runs when another process dials; must not block
+     */
+    public PeerChannelBuilder discovering(Runnable onUnknown) {
+        this.onUnknown = Objects.requireNonNull(onUnknown, "onUnknown");
         return this;
     }
 

@@ -39,14 +39,23 @@ public final class Secret {
 
     /** The code of one end. It differs for the two, so that neither can send back that of the other. */
     String proof(Role whose, Greeting dialer, Greeting acceptor) {
+        return Base64.getEncoder().encodeToString(code("coordination link", whose, dialer, acceptor));
+    }
+
+    /** The key with which one end of one link encrypts. */
+    byte[] key(Role whose, Greeting dialer, Greeting acceptor) {
+        return code("coordination key", whose, dialer, acceptor);
+    }
+
+    private byte[] code(String purpose, Role whose, Greeting dialer, Greeting acceptor) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(key);
-            add(mac, "coordination link");
+            add(mac, purpose);
             add(mac, whose.name());
             add(mac, dialer);
             add(mac, acceptor);
-            return Base64.getEncoder().encodeToString(mac.doFinal());
+            return mac.doFinal();
         } catch (GeneralSecurityException e) {
             throw new LinkException("This Java runtime has no " + ALGORITHM + ", which links need. Use another.", e);
         }

@@ -203,8 +203,11 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
 
     /** {@return the state to go to; null if the present one is right} */
     private @Nullable ConnectionState next(ConnectionState state) {
-        boolean isLinked = anyMember(member -> member.state() == MemberState.UP);
+
         boolean isHopeless = !anyMember(member -> member.state() != MemberState.GONE);
+        // The only copy of an application lacks no link
+        boolean isLinked = anyMember(member -> member.state() == MemberState.UP)
+                || isHopeless && channel != null && channel.discovers();
         return switch (state) {
             case DISCONNECTED -> ConnectionState.CONNECTING;
             case CONNECTING -> isLinked ? ConnectionState.CONNECTED : null;

@@ -39,7 +39,7 @@ final class Election {
     private final long window;
 
     Phase phase = Phase.FOLLOWER;
-    private boolean isAlone;
+    private boolean mayBeAlone;
     private boolean mayLead;
     private long now;
 
@@ -75,12 +75,20 @@ final class Election {
         return this;
     }
 
-    /** @param alone whether this process has no links: then the first process that gets the lease leads */
-    void start(boolean alone) {
+    /**
+     * @param knowsAll whether no unknown process is about to link
+     * @param knowsNone whether this process knows of no other one
+     */
+    void start(boolean knowsAll, boolean knowsNone) {
         view.start(now);
-        isAlone = alone;
-        backoff.start(alone, now);
+        mayBeAlone = knowsAll;
+        backoff.start(knowsAll && knowsNone, now);
         tick();
+    }
+
+    /** Without links, the first process that gets the lease leads. */
+    private boolean isAlone() {
+        return mayBeAlone && view.linked().isEmpty();
     }
 
     long due() {
@@ -108,7 +116,7 @@ final class Election {
 
     /** Whether this process is to begin an election. Without links it always wants the lease, as it does not hear of the end of a leader. */
     private boolean isLeaderMissing() {
-        return phase == Phase.FOLLOWER && mayLead && (isAlone || view.leader() == null);
+        return phase == Phase.FOLLOWER && mayLead && (isAlone() || view.leader() == null);
     }
 
     /** The priority with which this process wants to lead; null if it does not. */
@@ -120,7 +128,7 @@ final class Election {
 
     private void begin() {
         backoff.reserve(null, now);
-        if (isAlone) {
+        if (isAlone()) {
             backoff.reserve(self, now);
             takeLease("nobody leads, and there is nobody to ask");
         } else {
@@ -256,7 +264,7 @@ final class Election {
             long term = view.term();
             endTerm("the lease was lost");
             view.sendAll(new Resigned(term, null));
-            backoff.endAt(isAlone ? now : now + window);
+            backoff.endAt(isAlone() ? now : now + window);
         } else if (phase == Phase.DECIDED && backoff.isReservedFor(self)) {
             retreat(ElectionOutcome.NOT_TAKEN, "the lease was not to be had");
         }

@@ -44,6 +44,7 @@ final class GroupMember implements ElectionOutlet {
     private @Nullable WantedLease lock;
     private @Nullable WantedLease lease;
     private long lookAt;
+    private long termFromStore;
 
     /** While the work of this leader ends: when it gives the lease up at the latest. */
     private long stopBy = Alarm.NEVER;
@@ -63,7 +64,7 @@ final class GroupMember implements ElectionOutlet {
         this.stepper = stepper;
         this.listeners = listeners;
         this.observers = observers;
-        this.lookAt = from.channel == null ? from.time.nanos() : Alarm.NEVER;
+        this.lookAt = from.channel == null || from.channel.discovers() ? from.time.nanos() : Alarm.NEVER;
         this.startedAt = from.time.now().micros() / 1_000;
         this.election = new Election(group, settings, from.self, from.rules, this);
     }
@@ -106,15 +107,19 @@ final class GroupMember implements ElectionOutlet {
         return Math.min(Math.min(election.due(), lookAt), stopBy);
     }
 
-    /** Asks the store who leads. Only for a process without links: the store tells it while it waits for the lease. */
+    /** Asks the store who leads. The leader may have no link to this process. The store tells it while it waits for the lease. */
     private void lookForLeader() {
         if (election.phase == Phase.DECIDED) {
             stepper.afterwards(() -> from.locks
                     .status(leaderLease())
                     .map(LockStatus::elsewhere)
                     .ifPresent(leader -> stepper.act(now -> {
-                        boolean unused = election.view.hear(
-                                leader.process(), leader.token().value(), now, now);
+                        long its = leader.token().value();
+                        // A leader that was linked is not taken for alive only because its lease still runs
+                        if (its > election.view.term() || its == termFromStore) {
+                            termFromStore = its;
+                            boolean unused = election.view.hear(leader.process(), its, now, now);
+                        }
                     })));
         }
     }

@@ -181,7 +181,9 @@ final class LeaseCoordinator implements InstanceCoordinator {
                 groups.values().forEach(member -> member.at(now).comeBack());
             } else if (!isStarted && !isClosed) {
                 isStarted = true;
-                groups.values().forEach(member -> member.at(now).start(channel == null));
+                groups.values()
+                        .forEach(member ->
+                                member.at(now).start(channel == null || channel.discovers(), members.isEmpty()));
                 members.stream()
                         .map(Member::linked)
                         .filter(Objects::nonNull)

@@ -2,12 +2,20 @@ package io.coordination.runtime;
 
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.function.Supplier;
 
 /** Draws texts that nobody can guess, and that do not repeat: 192 random bits in base64. Safe for any thread. */
 public final class SecureNonces implements Supplier<String> {
 
     private final SecureRandom random = new SecureRandom();
+
+    /** {@return 128 random bits as 32 hexadecimal digits} */
+    public String hex() {
+        byte[] bytes = new byte[16];
+        random.nextBytes(bytes);
+        return HexFormat.of().formatHex(bytes);
+    }
 
     @Override
     public String get() {

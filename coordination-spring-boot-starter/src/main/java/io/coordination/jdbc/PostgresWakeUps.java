@@ -1,6 +1,7 @@
 package io.coordination.jdbc;
 
 import io.coordination.ProcessId;
+import io.coordination.discovery.Mailbox;
 import io.coordination.lock.SharedWakeUps;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -30,6 +31,7 @@ public final class PostgresWakeUps implements AutoCloseable {
     private final DataSource listening;
     private final OwnConnections database;
     private final SharedWakeUps wakeUps;
+    private final PostgresMailbox mailbox;
     private final Thread listener;
     private volatile @Nullable Connection heard;
     private volatile boolean isClosed;
@@ -50,6 +52,7 @@ public final class PostgresWakeUps implements AutoCloseable {
         this.listening = listening;
         this.database = new OwnConnections(dataSource, patience);
         this.wakeUps = new SharedWakeUps(self, this::send);
+        this.mailbox = new PostgresMailbox(database);
         this.listener = new Thread(this::listen, "coordination-wake-ups");
         listener.setDaemon(true);
         listener.start();
@@ -58,6 +61,11 @@ public final class PostgresWakeUps implements AutoCloseable {
     /** {@return the wake-ups, for the store and the manager of locks} */
     public SharedWakeUps wakeUps() {
         return wakeUps;
+    }
+
+    /** {@return a mailbox whose packets come on the same connection} */
+    public Mailbox mailbox() {
+        return mailbox;
     }
 
     @Override
@@ -96,6 +104,7 @@ public final class PostgresWakeUps implements AutoCloseable {
                     return;
                 }
                 connection.setAutoCommit(true);
+                statement.execute("listen " + PostgresMailbox.channel(mailbox.address()));
                 statement.execute("listen " + CHANNEL);
                 isSaid = false;
                 receive(connection);
@@ -126,7 +135,11 @@ public final class PostgresWakeUps implements AutoCloseable {
             }
             for (PGNotification notification : notifications) {
                 try {
-                    wakeUps.received(notification.getParameter());
+                    if (notification.getName().equals(CHANNEL)) {
+                        wakeUps.received(notification.getParameter());
+                    } else {
+                        mailbox.receiver.accept(notification.getParameter());
+                    }
                 } catch (RuntimeException e) {
                     log.debug("A notification is no wake-up, and is dropped", e);
                 }

@@ -72,13 +72,17 @@ record TableFormat(Database database, String application, Charset charset) {
      * blanks. The texts stand beside it for people.
      */
     String id(List<String> texts) {
+        return digest(afterApplication(application, texts));
+    }
+
+    static String digest(List<String> texts) {
         MessageDigest digest;
         try {
             digest = MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("Every Java platform has SHA-256.", e);
         }
-        for (String text : afterApplication(application, texts)) {
+        for (String text : texts) {
             byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
             digest.update((bytes.length + ":").getBytes(StandardCharsets.US_ASCII));
             digest.update(bytes);

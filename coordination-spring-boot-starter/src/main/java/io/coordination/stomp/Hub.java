@@ -57,7 +57,7 @@ final class Hub {
         try {
             ServerSocketChannel server = ServerSocketChannel.open();
             try {
-                server.bind(new InetSocketAddress(settings.address(), settings.port()));
+                server.bind(new InetSocketAddress(settings.address(), settings.port()), Limits.CONNECTIONS);
                 server.configureBlocking(false);
                 return server;
             } catch (IOException e) {

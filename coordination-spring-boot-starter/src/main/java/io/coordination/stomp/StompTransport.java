@@ -56,7 +56,7 @@ public final class StompTransport implements Transport {
         void refused(Cause cause, String reason, String remote);
     }
 
-    private final Settings settings;
+    final Settings settings;
     private final Refusals refusals;
     private final SocketLoop loop;
     private final Dialer dialer;

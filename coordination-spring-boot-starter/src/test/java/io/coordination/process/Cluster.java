@@ -13,11 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** Three instances under load, the wires between them, and the database to which they write. For one thread. */
+/** Instances under load, the wires between them, and the database to which they write. For one thread. */
 final class Cluster implements AutoCloseable {
 
     static final List<String> NODES = List.of("box-a", "box-b", "box-c");
@@ -25,6 +26,8 @@ final class Cluster implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
+    final List<String> nodes;
+    private final boolean areListed;
     private final long seed;
     private final Product product;
     private final List<String> more;
@@ -48,6 +51,23 @@ final class Cluster implements AutoCloseable {
      * @param more arguments for all instances
      */
     Cluster(String name, long seed, Store store, Product product, String... more) {
+        this(name, seed, store, product, NODES, more);
+    }
+
+    /** Starts instances that are not listed, and find each other in the store. */
+    static Cluster ofCopies(String name, int copies, Store store, String... more) {
+        return new Cluster(
+                name,
+                copies,
+                store,
+                Product.today(List.of()),
+                IntStream.range(0, copies).mapToObj(number -> "copy-" + number).toList(),
+                more);
+    }
+
+    private Cluster(String name, long seed, Store store, Product product, List<String> nodes, String[] more) {
+        this.nodes = nodes;
+        this.areListed = nodes.equals(NODES);
         this.seed = seed;
         this.product = product;
         this.more = Stream.concat(store.arguments().stream(), Stream.of(more)).toList();
@@ -62,8 +82,8 @@ final class Cluster implements AutoCloseable {
         Ports free = new Ports(ProcessHandle.current().pid());
         NODES.forEach(node -> ports.put(node, free.next()));
         this.wires = new Wires(ports, free);
-        NODES.forEach(this::start);
-        NODES.forEach(this::awaitReady);
+        nodes.forEach(this::start);
+        nodes.forEach(this::awaitReady);
     }
 
     History history() {
@@ -138,9 +158,11 @@ final class Cluster implements AutoCloseable {
     /** Waits until something has happened that is expected to. */
     void await(String what, Callable<Boolean> condition) {
         try {
-            Awaitility.await(what).atMost(PATIENCE).until(condition);
+            Awaitility.await(what)
+                    .atMost(PATIENCE.multipliedBy(nodes.size() / NODES.size()))
+                    .until(condition);
         } catch (ConditionTimeoutException late) {
-            throw new IllegalStateException("Not so after " + PATIENCE.toSeconds() + " s: " + what, late);
+            throw new IllegalStateException("Not so in time: " + what, late);
         }
     }
 
@@ -155,11 +177,13 @@ final class Cluster implements AutoCloseable {
 
     /** Waits until all nodes see all others. */
     void awaitLinks() {
-        for (String node : NODES) {
+        for (String node : nodes) {
             await(node + " has its links", () -> {
                 child(node).tell("links");
                 String links = child(node).answer(Kind.LINKS).words();
-                return !links.contains("GONE") && !links.contains("SUSPECTED");
+                return nodes.stream().allMatch(other -> other.equals(node) || links.contains(other))
+                        && !links.contains("GONE")
+                        && !links.contains("SUSPECTED");
             });
         }
     }
@@ -194,10 +218,6 @@ final class Cluster implements AutoCloseable {
     private List<String> arguments(Run run) {
         List<String> arguments = new ArrayList<>(List.of(
                 "--coordination.node-id=" + run.node,
-                "--coordination.peers.secret=a secret for tests only",
-                "--coordination.peers.grant=" + GRANT.toMillis() + "ms",
-                "--coordination.peers.address=127.0.0.1",
-                "--coordination.peers.port=" + ports.get(run.node),
                 "--coordination.locks.wait-at-most=2s",
                 "--coordination.election.groups." + Leading.GROUP + ".lease=1s",
                 "--logging.level.io.coordination.lock=error",
@@ -207,6 +227,19 @@ final class Cluster implements AutoCloseable {
                 "--spring.main.banner-mode=off",
                 "--process.writer=" + run,
                 "--process.seed=" + (seed * 1_000 + run.number)));
+        if (areListed) {
+            addMembers(run, arguments);
+        }
+        arguments.addAll(more);
+        return arguments;
+    }
+
+    private void addMembers(Run run, List<String> arguments) {
+        arguments.addAll(List.of(
+                "--coordination.peers.secret=a secret for tests only",
+                "--coordination.peers.grant=" + GRANT.toMillis() + "ms",
+                "--coordination.peers.address=127.0.0.1",
+                "--coordination.peers.port=" + ports.get(run.node)));
         for (String node : NODES) {
             int port = node.equals(run.node) ? ports.get(node) : wires.port(run.node, node);
             arguments.add("--coordination.peers.members." + node + "=ws://127.0.0.1:" + port);
@@ -215,7 +248,5 @@ final class Cluster implements AutoCloseable {
         if (run.node.equals(NODES.get(0))) {
             arguments.add("--coordination.peers.data-directory=" + directory.resolve(run.node + "-data"));
         }
-        arguments.addAll(more);
-        return arguments;
     }
 }

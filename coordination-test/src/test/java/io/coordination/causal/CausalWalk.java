@@ -177,7 +177,7 @@ final class CausalWalk {
         say(process.self + " is frozen for " + length);
         count("freezes");
         wereApart = true;
-        process.end.freeze(length);
+        process.freeze(length);
     }
 
     private void cut(String node, String other) {
@@ -306,7 +306,8 @@ final class CausalWalk {
                 problem(by.self + " says after " + waited + " ns that " + left.process() + " is behind");
             }
         }
-        if (left.reason() == Reason.SILENT) {
+        // A frozen process takes a step only because the walk has asked for its status
+        if (left.reason() == Reason.SILENT && !by.end.isFrozen()) {
             long apart = links.apart(by.end, ends.get(left.process()));
             if (apart < patience) {
                 problem(by.self + " has lost its patience with " + left.process() + " after " + apart + " ns");

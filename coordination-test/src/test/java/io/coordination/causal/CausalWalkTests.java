@@ -55,9 +55,9 @@ class CausalWalkTests {
         }
     }
 
-    /** Walks in which messages are skipped, or a sender is over, at a rare moment. */
+    /** Walks in which messages are skipped, a sender is over, or a process catches up, at a rare moment. */
     @ParameterizedTest
-    @ValueSource(longs = {1263, 5435, 7592})
+    @ValueSource(longs = {1263, 5435, 7592, 12682})
     void orderHoldsAroundMessagesThatAreGone(long seed) {
         assertThat(SimulateMessages.violation(seed, new CausalRules())).isNull();
     }

@@ -47,7 +47,7 @@ final class Confirmation {
     /** Whether somebody who takes part is linked to both. */
     private boolean isAround(WalkProcess process) {
         return walk.running().stream()
-                .anyMatch(other -> other.isJoined()
+                .anyMatch(other -> other.isPresent()
                         && !walk.wereBehind.contains(other.self)
                         && walk.links.areLinked(publisher.end, other.end)
                         && walk.links.areLinked(other.end, process.end));

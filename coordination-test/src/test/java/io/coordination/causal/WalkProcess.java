@@ -81,6 +81,12 @@ final class WalkProcess implements MessageObserver {
         isGone = true;
     }
 
+    /** Others may not have heard yet that it has joined. They do so only afterwards. */
+    void freeze(Duration length) {
+        joinedAt = isPresent() ? joinedAt : walk.time.now().nanos() + length.toNanos();
+        end.freeze(length);
+    }
+
     boolean isGone() {
         return isGone;
     }

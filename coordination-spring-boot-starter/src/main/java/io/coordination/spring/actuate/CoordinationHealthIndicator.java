@@ -86,6 +86,10 @@ public final class CoordinationHealthIndicator extends AbstractHealthIndicator {
         if (peers != null && peers.arbitrates()) {
             add(peers, builder, problems);
         }
+        String apart = peers == null ? null : peers.problem();
+        if (apart != null) {
+            problems.add(apart);
+        }
         if (!problems.isEmpty()) {
             builder.withDetail("problems", problems);
         }

@@ -32,6 +32,8 @@ public record PeerReport(
      * @param clockDifference how far its clock is ahead, with an error of half a round trip
      * @param sameGroup whether it has the same voters and times; absent while unknown
      * @param problem why it is not linked
+     * @param way {@code direct} or {@code store}; absent while it is not linked
+     * @param detour why the link goes through the store
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record MemberRow(
@@ -42,7 +44,22 @@ public record PeerReport(
             @Nullable Duration roundTrip,
             @Nullable Duration clockDifference,
             @Nullable Boolean sameGroup,
-            @Nullable String problem) {
+            @Nullable String problem,
+            @Nullable String way,
+            @Nullable String detour) {
+
+        /** Without a way. */
+        public MemberRow(
+                String node,
+                @Nullable String process,
+                String state,
+                @Nullable URI address,
+                @Nullable Duration roundTrip,
+                @Nullable Duration clockDifference,
+                @Nullable Boolean sameGroup,
+                @Nullable String problem) {
+            this(node, process, state, address, roundTrip, clockDifference, sameGroup, problem, null, null);
+        }
 
         static MemberRow of(Member member) {
             return new MemberRow(
@@ -53,7 +70,9 @@ public record PeerReport(
                     member.roundTrip(),
                     member.clockDifference(),
                     member.sameGroup(),
-                    member.problem());
+                    member.problem(),
+                    member.linked() == null ? null : member.detour() == null ? "direct" : "store",
+                    member.detour());
         }
     }
 }

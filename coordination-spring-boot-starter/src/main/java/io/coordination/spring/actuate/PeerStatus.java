@@ -3,6 +3,7 @@ package io.coordination.spring.actuate;
 import io.coordination.channel.Channel;
 import io.coordination.channel.Member;
 import io.coordination.channel.MemberState;
+import io.coordination.discovery.Discovery;
 import io.coordination.peer.PeerGroup;
 import io.coordination.peer.PeerLeaseStore;
 import io.coordination.peer.PeerState;
@@ -17,7 +18,9 @@ public final class PeerStatus {
 
     private final String node;
     private final String cluster;
-    private final PeerGroup group;
+    private final List<String> voters;
+    private final int quorum;
+    private final @Nullable Discovery discovery;
     private final Channel channel;
     private final @Nullable PeerLeaseStore store;
     private final boolean keepsTokens;
@@ -32,17 +35,37 @@ public final class PeerStatus {
             boolean keepsTokens) {
         this.node = node;
         this.cluster = cluster;
-        this.group = group;
+        this.voters = group.voters();
+        this.quorum = group.quorum();
+        this.discovery = null;
         this.channel = channel;
         this.store = store;
         this.keepsTokens = keepsTokens;
+    }
+
+    /** For instances that find each other in the store, and do not vote. */
+    public PeerStatus(String node, String cluster, Discovery discovery) {
+        this.node = node;
+        this.cluster = cluster;
+        this.voters = List.of();
+        this.quorum = 0;
+        this.discovery = discovery;
+        this.channel = discovery.channel();
+        this.store = null;
+        this.keepsTokens = false;
+    }
+
+    /** Why this instance finds no others in the store; null if it does, or they are listed. */
+    @Nullable
+    String problem() {
+        return discovery == null ? null : discovery.problem();
     }
 
     PeerReport report() {
         return new PeerReport(
                 cluster,
                 store == null ? null : store.state().name().toLowerCase(Locale.ROOT),
-                group.voters(),
+                voters,
                 channel.members().stream().map(PeerReport.MemberRow::of).toList(),
                 store == null ? Map.of() : store.refusals());
     }
@@ -68,7 +91,7 @@ public final class PeerStatus {
                 .filter(member -> member.state() == MemberState.UP && !Boolean.FALSE.equals(member.sameGroup()))
                 .map(Member::node)
                 .toList();
-        return group.voters().stream()
+        return voters.stream()
                 .filter(voter -> !voter.equals(node) && !up.contains(voter))
                 .toList();
     }
@@ -84,16 +107,16 @@ public final class PeerStatus {
 
     /** {@return whether there are links to a majority of the voters; true if another store arbitrates} */
     public boolean hasQuorum() {
-        return store == null || votersUp() >= group.quorum();
+        return store == null || votersUp() >= quorum;
     }
 
     /** The number of voters that have to agree. */
     int quorum() {
-        return group.quorum();
+        return quorum;
     }
 
     int voters() {
-        return group.voters().size();
+        return voters.size();
     }
 
     /** Why tokens still rise after a restart of all voters. */

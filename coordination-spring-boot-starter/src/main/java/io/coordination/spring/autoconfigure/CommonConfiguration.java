@@ -26,8 +26,18 @@ final class CommonConfiguration {
     }
 
     @Bean
-    OwnProcess coordinationOwnProcess(CoordinationProperties properties, TimeSource time) {
-        return OwnProcess.begin(properties.effectiveNodeId(), properties.peers().dataDirectory(), time);
+    NodeName coordinationNodeName(CoordinationProperties properties, Environment environment) {
+        // A data directory belongs to one name
+        boolean isFree =
+                properties.nodeId() == null && properties.peers().dataDirectory() == null && properties.discovers();
+        return isFree
+                ? NodeName.claim(properties.effectiveNodeId(), properties.discoveredCluster(environment))
+                : new NodeName(properties.effectiveNodeId(), null);
+    }
+
+    @Bean
+    OwnProcess coordinationOwnProcess(CoordinationProperties properties, NodeName node, TimeSource time) {
+        return OwnProcess.begin(node.name(), properties.peers().dataDirectory(), time);
     }
 
     @Bean

@@ -71,8 +71,11 @@ public final class CoordinationAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     CoordinationNode coordinationNode(
-            CoordinationProperties properties, ObjectProvider<LeaseStore> stores, Environment environment) {
-        String id = properties.effectiveNodeId();
+            CoordinationProperties properties,
+            ObjectProvider<LeaseStore> stores,
+            OwnProcess own,
+            Environment environment) {
+        String id = own.id().nodeId();
         LeaseStore store = theOnly(stores);
         if (store instanceof LocalLeaseStore) {
             return new CoordinationNode(id, "local", "this JVM");

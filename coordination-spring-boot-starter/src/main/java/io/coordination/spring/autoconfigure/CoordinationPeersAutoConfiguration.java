@@ -193,7 +193,7 @@ public final class CoordinationPeersAutoConfiguration {
         }
     }
 
-    private static StompTransport transport(
+    static StompTransport transport(
             Peers peers, int port, ObjectProvider<SslBundles> bundles, StompTransport.Refusals refusals) {
         String name = peers.ssl().bundle();
         if (!StringUtils.hasText(name)) {

@@ -2,6 +2,7 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.annotation.OnStoreFailure;
 import io.coordination.annotation.WhenBusy;
+import io.coordination.jdbc.MailboxTable;
 import io.coordination.jdbc.OutboxTable;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.OnLost;
@@ -84,6 +85,21 @@ public record CoordinationProperties(
         return store;
     }
 
+    /** Whether instances find each other in the store. */
+    boolean discovers() {
+        return peers.enabled() && peers.members().isEmpty() && (store == Store.JDBC || store == Store.REDIS);
+    }
+
+    /** The name of the instances that find each other. By default these are all that share their locks. */
+    String discoveredCluster(Environment environment) {
+        if (StringUtils.hasText(peers.cluster())) {
+            return peers.cluster();
+        }
+        String shared = store == Store.REDIS ? redis.prefix() : jdbc.application();
+        String name = shared != null ? shared : peers.effectiveCluster(environment);
+        return StringUtils.hasText(name) ? name : "default";
+    }
+
     /** The name of this instance: as given, or that of the machine. */
     String effectiveNodeId() {
         return nodeId != null ? nodeId : HostName.ofThisMachine(System.getenv());
@@ -92,13 +108,13 @@ public record CoordinationProperties(
     /**
      * The other instances, and how this one talks to them.
      *
-     * @param enabled Whether this instance knows of the others. If not, everything is as if none were listed.
+     * @param enabled Whether this instance knows of the others. If not, it ignores listed members, and does not look for others in the store.
      * @param members Addresses of all voters, by node id, such as ws://host:8090; the same on all instances.
      * @param role Whether this instance has a vote. A voter is a key of members. By default it is one if it is such a key.
      * @param workers Whether instances without a vote may take locks.
      * @param cluster Only instances of the same cluster talk to each other. The name of the application by default.
-     * @param port Where this voter listens. The port of its own address in members by default.
-     * @param address Network interface on which this voter listens. All by default.
+     * @param port Where this instance listens. By default the port of its own address in members, or any free one without members.
+     * @param address Network interface on which this instance listens. All by default.
      * @param ssl Certificates for both directions.
      * @param previousMembers Node ids of the voters before a change of members; to be given during the change.
      * @param fresh Whether voters that all start anew may vote at once. Only where no earlier process can still run.
@@ -106,6 +122,8 @@ public record CoordinationProperties(
      * @param grant Longest time that a vote lasts; longer leases live by renewal. A voter that restarts may be silent so long.
      * @param dataDirectory Directory that survives restarts, where this voter keeps the bound of its tokens. Without one they rise by the wall clocks.
      * @param maxClockDifference By how much the wall clocks of two instances may differ.
+     * @param advertise Host, or host:port, that other instances dial when they find this one in the store. The addresses of this machine by default.
+     * @param direct Whether instances that find each other in the store link over the network. If not, no port is opened, and messages go through the store.
      */
     public record Peers(
             @DefaultValue("true") boolean enabled,
@@ -121,12 +139,50 @@ public record CoordinationProperties(
             @Nullable String secret,
             @DefaultValue("10s") Duration grant,
             @Nullable String dataDirectory,
-            @DefaultValue("1s") Duration maxClockDifference) {
+            @DefaultValue("1s") Duration maxClockDifference,
+            @Nullable String advertise,
+            @DefaultValue("true") boolean direct) {
 
+        @ConstructorBinding
         public Peers {
             members = enabled ? Map.copyOf(members) : Map.of();
             previousMembers = List.copyOf(previousMembers);
             dataDirectory = enabled ? dataDirectory : null;
+        }
+
+        /** With direct links, at addresses that instances find themselves. */
+        public Peers(
+                boolean enabled,
+                Map<String, String> members,
+                @Nullable Role role,
+                boolean workers,
+                @Nullable String cluster,
+                @Nullable Integer port,
+                @Nullable String address,
+                Ssl ssl,
+                List<String> previousMembers,
+                boolean fresh,
+                @Nullable String secret,
+                Duration grant,
+                @Nullable String dataDirectory,
+                Duration maxClockDifference) {
+            this(
+                    enabled,
+                    members,
+                    role,
+                    workers,
+                    cluster,
+                    port,
+                    address,
+                    ssl,
+                    previousMembers,
+                    fresh,
+                    secret,
+                    grant,
+                    dataDirectory,
+                    maxClockDifference,
+                    null,
+                    true);
         }
 
         /** As given, or the name of the application. */
@@ -239,6 +295,7 @@ public record CoordinationProperties(
      * @param initializeSchema When to create the tables at start-up: always, in embedded databases only, or never.
      * @param application Instances with the same one share locks, states, tokens and durable messages in these tables. The name of the application by default.
      * @param outboxTable Table in which durable messages are until they are handled.
+     * @param mailboxTable Table that carries messages between instances without a direct link. PostgreSQL needs none.
      */
     public record Jdbc(
             @Nullable String dataSource,
@@ -248,12 +305,13 @@ public record CoordinationProperties(
             @DefaultValue("coordination_state") String stateTable,
             @DefaultValue("embedded") SchemaInitialization initializeSchema,
             @Nullable String application,
-            @DefaultValue(OutboxTable.DEFAULT_NAME) String outboxTable) {
+            @DefaultValue(OutboxTable.DEFAULT_NAME) String outboxTable,
+            @DefaultValue(MailboxTable.DEFAULT_NAME) String mailboxTable) {
 
         @ConstructorBinding
         public Jdbc {}
 
-        /** Without a name for the application, and with the usual outbox. */
+        /** Without a name for the application, and with the usual outbox and mailbox. */
         public Jdbc(
                 @Nullable String dataSource,
                 String lockTable,
@@ -269,7 +327,8 @@ public record CoordinationProperties(
                     stateTable,
                     initializeSchema,
                     null,
-                    OutboxTable.DEFAULT_NAME);
+                    OutboxTable.DEFAULT_NAME,
+                    MailboxTable.DEFAULT_NAME);
         }
 
         /** As given, or that of Spring Boot. */

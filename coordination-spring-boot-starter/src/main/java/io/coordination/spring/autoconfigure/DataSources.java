@@ -82,6 +82,12 @@ record DataSources(Jdbc jdbc, ListableBeanFactory beans) {
                 .orElse(null);
     }
 
+    /** The named one. The table is created where it is missing. */
+    DataSource ofMailbox() {
+        create(Table.MAILBOX, named());
+        return named();
+    }
+
     /** The application's own, if that is another one than the named one. */
     private @Nullable DataSource own() {
         DataSource own = beans.getBeanProvider(DataSource.class).getIfUnique();
@@ -98,6 +104,10 @@ record DataSources(Jdbc jdbc, ListableBeanFactory beans) {
         try {
             boolean unused = initializer.initializeDatabase();
         } catch (RuntimeException e) {
+            if (table == Table.MAILBOX) {
+                log.debug("The table of the mailbox could not be created. The mailbox warns when it is needed.", e);
+                return;
+            }
             log.warn(
                     "A table could not be created in the DataSource of the application, beside the one that coordination.jdbc.data-source"
                             + " names. Create it with your migrations if transactions there use the fencing guard, exactly-once messages"

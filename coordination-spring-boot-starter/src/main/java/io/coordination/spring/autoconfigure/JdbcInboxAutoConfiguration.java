@@ -11,11 +11,11 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 
@@ -34,7 +34,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 @Conditional(OneDataSource.class)
 @ConditionalOnSingleCandidate(PlatformTransactionManager.class)
 @ConditionalOnMissingBean(Inbox.class)
-@EnableConfigurationProperties(CoordinationProperties.class)
+@Import(CommonConfiguration.class)
 public final class JdbcInboxAutoConfiguration {
 
     @Bean
@@ -46,12 +46,15 @@ public final class JdbcInboxAutoConfiguration {
     @Bean
     @DependsOnDatabaseInitialization
     JdbcInbox coordinationJdbcInbox(
-            CoordinationProperties properties, ListableBeanFactory beans, PlatformTransactionManager transactions) {
+            CoordinationProperties properties,
+            ListableBeanFactory beans,
+            PlatformTransactionManager transactions,
+            OwnProcess own) {
         Jdbc jdbc = properties.jdbc();
         return new JdbcInbox(
                 new DataSources(jdbc, beans).ofTransactions(Table.INBOX),
                 transactions,
-                properties.effectiveNodeId(),
+                own.id().nodeId(),
                 new InboxTable(jdbc.inboxTable()));
     }
 }

@@ -46,7 +46,7 @@ public final class JdbcLocksAutoConfiguration {
     private static final Logger log = LoggerFactory.getLogger(JdbcLocksAutoConfiguration.class);
 
     /** How long the database may take to answer. */
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    static final Duration PATIENCE = Duration.ofSeconds(5);
 
     @Bean
     @ConditionalOnMissingBean(name = "coordinationLockTableInitializer")
@@ -61,7 +61,10 @@ public final class JdbcLocksAutoConfiguration {
             OwnProcess own,
             ObjectProvider<Channel> channel) {
         DataSources dataSources = new DataSources(properties.jdbc(), beans);
-        return JdbcWakeUps.of(channel.getIfAvailable(), dataSources, PATIENCE, own.id());
+        // Not over discovered links: instances that share the locks need not be among them
+        Channel links =
+                beans.containsBean(CoordinationDiscoveryAutoConfiguration.DISCOVERY) ? null : channel.getIfAvailable();
+        return JdbcWakeUps.of(links, dataSources, PATIENCE, own.id());
     }
 
     @Bean

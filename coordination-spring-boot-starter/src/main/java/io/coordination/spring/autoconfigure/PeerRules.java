@@ -7,6 +7,7 @@ import io.coordination.peer.PeerLeaseStoreBuilder;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Peers;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Role;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Store;
+import io.coordination.stomp.DirectLinks;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -36,12 +37,28 @@ final class PeerRules {
                         "With coordination.store=peers the instances arbitrate, but none is listed. List all voters, this"
                                 + " one included, such as coordination.peers.members.box-a=ws://a:8090.");
             }
+            if (properties.discovers()) {
+                checkPort();
+            }
+            String advertised = peers.advertise();
+            if (advertised != null) {
+                rules.accepted("peers.advertise", () -> DirectLinks.parse(advertised));
+            }
             return;
+        }
+        if (peers.advertise() != null || !peers.direct()) {
+            rules.reject(
+                    peers.direct() ? "peers.advertise" : "peers.direct",
+                    "This is for instances that find each other in the store. Leave it out, or coordination.peers.members.");
         }
         peers.members().forEach(this::checkMember);
         checkRole();
         checkProof();
         checkGroup();
+        checkPort();
+    }
+
+    private void checkPort() {
         Integer port = peers.port();
         if (port != null && (port < 0 || port > HIGHEST_PORT)) {
             rules.reject("peers.port", "A port is 0 to " + HIGHEST_PORT + ", where 0 takes any that is free.");

@@ -8,6 +8,7 @@ import io.coordination.election.GroupSettings;
 import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.InboxTable;
 import io.coordination.jdbc.LockTable;
+import io.coordination.jdbc.MailboxTable;
 import io.coordination.jdbc.OutboxTable;
 import io.coordination.jdbc.StateTable;
 import io.coordination.lock.LockOptions;
@@ -142,6 +143,7 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
         accepted("jdbc.inbox-table", () -> new InboxTable(jdbc.inboxTable()));
         accepted("jdbc.state-table", () -> new StateTable(jdbc.stateTable()));
         accepted("jdbc.outbox-table", () -> new OutboxTable(jdbc.outboxTable(), ""));
+        accepted("jdbc.mailbox-table", () -> new MailboxTable(jdbc.mailboxTable()));
         if (jdbc.dataSource() != null && jdbc.dataSource().isBlank()) {
             reject("jdbc.data-source", "Name a DataSource bean, or leave the property out.");
         }

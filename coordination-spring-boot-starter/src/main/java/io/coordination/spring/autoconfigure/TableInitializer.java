@@ -3,6 +3,7 @@ package io.coordination.spring.autoconfigure;
 import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.InboxTable;
 import io.coordination.jdbc.LockTable;
+import io.coordination.jdbc.MailboxTable;
 import io.coordination.jdbc.OutboxTable;
 import io.coordination.jdbc.StateTable;
 import io.coordination.runtime.Workers;
@@ -56,6 +57,7 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
         FENCE(FenceTable.SCRIPT, FenceTable.DEFAULT_NAME),
         INBOX(InboxTable.SCRIPT, InboxTable.DEFAULT_NAME),
         STATE(StateTable.SCRIPT, StateTable.DEFAULT_NAME),
+        MAILBOX(MailboxTable.SCRIPT, MailboxTable.DEFAULT_NAME),
         OUTBOX(OutboxTable.SCRIPT, OutboxTable.DEFAULT_NAME);
 
         private final String script;
@@ -73,6 +75,7 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
                 case FENCE -> jdbc.fenceTable();
                 case INBOX -> jdbc.inboxTable();
                 case STATE -> jdbc.stateTable();
+                case MAILBOX -> jdbc.mailboxTable();
                 case OUTBOX -> jdbc.outboxTable();
             };
         }

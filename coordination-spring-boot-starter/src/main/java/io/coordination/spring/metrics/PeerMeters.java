@@ -39,6 +39,13 @@ public final class PeerMeters {
                     .tag("state", lower(state))
                     .register(registry);
         }
+        Gauge.builder(
+                        PREFIX + "detours",
+                        channel,
+                        links -> links.members().stream()
+                                .filter(member -> member.detour() != null)
+                                .count())
+                .register(registry);
         for (String node : listed) {
             TimeGauge.builder(PREFIX + "round.trip", channel, TimeUnit.NANOSECONDS, links -> roundTrip(links, node))
                     .tag("node", node)

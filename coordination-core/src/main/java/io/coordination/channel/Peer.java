@@ -1,0 +1,172 @@
+package io.coordination.channel;
+
+import io.coordination.ProcessId;
+import io.coordination.time.Moment;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Another node: its link, the routes on which it is dialed, and its state as a member. */
+final class Peer {
+    final String node;
+
+    @Nullable
+    LinkRunner link;
+
+    /** Null unless it was discovered. */
+    @Nullable
+    Contact contact;
+
+    /** Whether it is listed or registered, and so stays a member while it is gone. */
+    boolean isExpected;
+
+    private final String self;
+    private final List<Route> routes = new ArrayList<>();
+    private @Nullable URI listed;
+    private @Nullable ProcessId process;
+    private @Nullable String problem = "it has not linked yet.";
+    private MemberState state = MemberState.GONE;
+    private long goneAt = Long.MIN_VALUE;
+
+    Peer(String self, String node) {
+        this.self = self;
+        this.node = node;
+    }
+
+    void listedAt(URI address) {
+        listed = address;
+        isExpected = true;
+    }
+
+    void dialAt(URI address) {
+        routes.add(new Route(node, address, null, 0));
+        problem = "it was not reached yet.";
+    }
+
+    /** Both ends dial a discovered node, as a network may let only one of them through. */
+    void discovered(Contact found, Moment now) {
+        isExpected = true;
+        if (found.equals(contact)) {
+            return;
+        }
+        contact = found;
+        routes.clear();
+        for (URI address : found.addresses()) {
+            int rank = (Contact.STORE.equals(address.getScheme()) ? Route.THROUGH_STORE : 0)
+                    + (self.compareTo(node) > 0 ? Route.BACKWARDS : 0)
+                    + routes.size();
+            Route route = new Route(node, address, found.process(), rank);
+            route.dialAt = now.nanos();
+            routes.add(route);
+        }
+        stagger();
+    }
+
+    /** Gives each address a head start over the next one, without waiting for a silent one (RFC 8305). */
+    private void stagger() {
+        for (int i = 1; i < routes.size(); i++) {
+            Route route = routes.get(i);
+            route.dialAt +=
+                    route.isThroughStore() ? LinkLimits.STORE_AFTER.toNanos() : i * LinkLimits.NEXT_ADDRESS.toNanos();
+        }
+    }
+
+    /** The routes that would give it a link, or a direct one. */
+    Stream<Route> routesToTry() {
+        return routes.stream()
+                .filter(route -> !route.isDialing && (link == null || isThroughStore() && !route.isThroughStore()));
+    }
+
+    private boolean isThroughStore() {
+        return link != null && link.rank >= Route.THROUGH_STORE;
+    }
+
+    /** Returns whether the problem is a new one. */
+    boolean dialFailed(Route route, String reason, Moment now) {
+        route.dialLater(self, link == null ? LinkLimits.LONGEST_RETRY : LinkLimits.LONGEST_RETRY_BESIDE_STORE, now);
+        if (link != null && (!isThroughStore() || route.isThroughStore())) {
+            return false;
+        }
+        boolean isNew = !reason.equals(route.problem);
+        boolean isReached = LinkRefusedException.isForNow(reason);
+        route.problem = isReached ? null : reason;
+        problem = reason;
+        boolean haveAllFailed = routes.stream().allMatch(each -> each.isThroughStore() || each.problem != null);
+        for (Route store : routes) {
+            if (store.isThroughStore() && store != route) {
+                if (isReached) {
+                    store.dialAt = route.dialAt + LinkLimits.STORE_AFTER.toNanos();
+                } else if (isNew && haveAllFailed) {
+                    store.dialAt = now.nanos();
+                }
+            }
+        }
+        return isNew && !isReached;
+    }
+
+    void linked(LinkRunner to, ProcessId other) {
+        link = to;
+        process = other;
+        state = MemberState.UP;
+    }
+
+    /** @param said whether one of the ends said that it leaves */
+    void unlinked(LinkRunner former, String reason, boolean said, Moment now) {
+        link = null;
+        problem = reason;
+        goneAt = said
+                ? now.nanos()
+                : contact == null
+                        ? now.nanos() + LinkLimits.GONE_AFTER.toNanos()
+                        : former.lastHeard + LinkLimits.DISCOVERED_GONE_AFTER.toNanos();
+        for (Route route : routes) {
+            route.failures = 0;
+            route.problem = null;
+            route.dialLater(self, LinkLimits.LONGEST_RETRY, now);
+        }
+        stagger();
+    }
+
+    void judge(Moment now) {
+        if (link == null) {
+            state = now.nanos() >= goneAt ? MemberState.GONE : MemberState.SUSPECTED;
+            return;
+        }
+        long silence = now.nanos() - link.lastHeard;
+        if (contact != null && silence >= LinkLimits.DISCOVERED_GONE_AFTER.toNanos()) {
+            state = MemberState.GONE;
+        } else {
+            state = silence < LinkLimits.SUSPECTED_AFTER.toNanos() ? MemberState.UP : MemberState.SUSPECTED;
+        }
+    }
+
+    Member member(Link.@Nullable View view) {
+        URI address = routes.stream()
+                .filter(route -> link != null && route.rank == link.rank)
+                .map(route -> route.address)
+                .findFirst()
+                .orElse(listed);
+        return new Member(
+                node,
+                process,
+                state,
+                address,
+                view == null ? null : view.roundTrip(),
+                view == null ? null : view.clockDifference(),
+                view == null ? null : view.sameGroup(),
+                link == null ? problem : null,
+                isThroughStore() ? whyNotDirect() : null);
+    }
+
+    private String whyNotDirect() {
+        String problems = routes.stream()
+                .filter(route -> !route.isThroughStore())
+                .map(route -> route.problem != null ? route.problem : route.address + " has not answered yet.")
+                .distinct()
+                .collect(Collectors.joining(" "));
+        return problems.isEmpty() ? "it has no port for links, or coordination.peers.direct is false." : problems;
+    }
+}

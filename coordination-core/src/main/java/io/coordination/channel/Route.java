@@ -1,0 +1,56 @@
+package io.coordination.channel;
+
+import io.coordination.ProcessId;
+import io.coordination.time.Moment;
+import java.net.URI;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** One address of another node, and when it is dialed next. */
+final class Route {
+    /** The lowest rank of a link through the store. */
+    static final int THROUGH_STORE = 1_000;
+
+    /** Is added to the rank if the dialer has the larger node id. */
+    static final int BACKWARDS = 100;
+
+    private static final int MOST_DOUBLINGS = 16;
+
+    final String node;
+    final URI address;
+
+    /** The process that has registered the address; null for a listed node. */
+    final @Nullable ProcessId process;
+
+    /** Of two links between the same processes, both ends keep the one with the lower rank. */
+    final int rank;
+
+    /** Why the last attempt has failed; null if it has not. */
+    @Nullable
+    String problem;
+
+    boolean isDialing;
+    long dialAt;
+    int failures;
+
+    Route(String node, URI address, @Nullable ProcessId process, int rank) {
+        this.node = node;
+        this.address = address;
+        this.process = process;
+        this.rank = rank;
+    }
+
+    boolean isThroughStore() {
+        return rank >= THROUGH_STORE;
+    }
+
+    /** @param seed spreads the pauses of several nodes, so that they do not all dial at once */
+    void dialLater(String seed, Duration longest, Moment now) {
+        long pause =
+                Math.min(longest.toNanos(), LinkLimits.FIRST_RETRY.toNanos() << Math.min(failures, MOST_DOUBLINGS));
+        failures++;
+        dialAt = now.nanos()
+                + pause / 2
+                + Math.floorMod((seed + node + failures).hashCode() * 0x9E3779B97F4A7C15L, pause / 2 + 1);
+    }
+}

@@ -1,0 +1,204 @@
+package io.coordination.discovery;
+
+import io.coordination.ProcessId;
+import io.coordination.channel.Channel;
+import io.coordination.channel.MemberState;
+import io.coordination.channel.PeerChannel;
+import io.coordination.channel.PeerChannelBuilder;
+import io.coordination.runtime.Stepper;
+import io.coordination.time.Alarm;
+import io.coordination.time.Scheduler;
+import io.coordination.time.TimeSource;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Keeps this process registered, and tells its channel of the others. A process registers before it reads: so of two that start at
+ * once, at least one finds the other. The links show which processes live; the registry only says where they are.
+ *
+ * <p>Threads: any. Blocking: never; the store is called on the workers, one call at a time.
+ */
+public final class Discovery {
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
+
+    /** An entry lives for so many intervals. */
+    private static final int LIFETIME = 3;
+
+    /** The registry is read at most so often in an interval, however many unknown processes dial. */
+    private static final int MOST_READS = 40;
+
+    /** The store arbitrates by its own clock, so the clocks of processes do not matter. */
+    private static final Duration ANY_DIFFERENCE = Duration.ofDays(100 * 365);
+
+    private final ProcessId self;
+    private final Registry registry;
+    private final String id;
+    private final DirectTransport direct;
+    private final StoreTransport transport;
+    private final Executor workers;
+    private final PeerChannel channel;
+    private final Stepper stepper;
+    private volatile @Nullable String problem;
+
+    // In the call of the store
+    private final Roster roster;
+    private @Nullable Contacts contacts;
+
+    // In steps
+    private CompletableFuture<@Nullable Void> nextCall = new CompletableFuture<>();
+    private boolean isRunning;
+    private boolean isCalling;
+    private boolean wantsToRead;
+    private long writeAt = Alarm.NEVER;
+    private long mayReadAt;
+
+    /** The scheduler has the scale of {@code time}. The workers may block, and need three threads. */
+    public Discovery(
+            ProcessId self,
+            String cluster,
+            Registry registry,
+            Mailbox mailbox,
+            DirectTransport direct,
+            TimeSource time,
+            Scheduler scheduler,
+            Executor workers) {
+        this.self = self;
+        this.registry = registry;
+        this.id = mailbox.address();
+        this.direct = direct;
+        this.workers = workers;
+        roster = new Roster(self);
+        stepper = new Stepper(time, scheduler, this::settle);
+        transport = new StoreTransport(direct, mailbox, time, scheduler, workers);
+        channel = new PeerChannelBuilder(self, transport, time, scheduler)
+                .cluster(cluster)
+                .maxClockDifference(ANY_DIFFERENCE)
+                .discovering(this::readSoon)
+                .build();
+        Channel.Subscription unused = channel.watch(change -> {
+            if (change.now().state() == MemberState.GONE) {
+                readSoon();
+            }
+        });
+    }
+
+    /** {@return the channel to the other processes} To be started before {@link #register}. */
+    public PeerChannel channel() {
+        return channel;
+    }
+
+    /** {@return why this process finds no others, for people; null if it does} */
+    public @Nullable String problem() {
+        return problem;
+    }
+
+    /** {@return completes when the channel knows the others, or the store has failed} Registers, and stays registered. */
+    public CompletableFuture<@Nullable Void> register() {
+        return stepper.take(now -> {
+            isRunning = true;
+            writeAt = now;
+            return nextCall.copy();
+        });
+    }
+
+    /** {@return completes when the entry is removed, or the store has failed} Links stay. */
+    public CompletableFuture<@Nullable Void> unregister() {
+        return stepper.take(now -> {
+            isRunning = false;
+            writeAt = now;
+            return nextCall.copy();
+        });
+    }
+
+    /** {@return completes when the farewells through the store are sent} Closes the channel. */
+    public CompletableFuture<@Nullable Void> leave() {
+        stepper.close();
+        channel.close();
+        return transport.flushed();
+    }
+
+    private void readSoon() {
+        stepper.act(now -> wantsToRead = true);
+    }
+
+    private long settle(long now) {
+        long due = isCalling ? Alarm.NEVER : Math.min(writeAt, isRunning && wantsToRead ? mayReadAt : Alarm.NEVER);
+        if (due > now) {
+            return due;
+        }
+        Runnable call = this::read;
+        if (!isRunning) {
+            writeAt = Alarm.NEVER;
+            call = () -> registry.remove(id);
+        } else if (writeAt <= now) {
+            writeAt = now + roster.interval().toNanos();
+            call = this::renew;
+        }
+        begin(call);
+        return Alarm.NEVER;
+    }
+
+    private void begin(Runnable call) {
+        CompletableFuture<@Nullable Void> done = nextCall;
+        nextCall = new CompletableFuture<>();
+        isCalling = true;
+        wantsToRead = false;
+        stepper.afterwards(() -> workers.execute(() -> {
+            try {
+                call.run();
+            } catch (RuntimeException failure) {
+                failed(failure);
+            } finally {
+                stepper.act(now -> {
+                    isCalling = false;
+                    mayReadAt = now + roster.interval().toNanos() / MOST_READS;
+                });
+                done.complete(null);
+            }
+        }));
+    }
+
+    private void renew() {
+        if (roster.obstacle() == null) {
+            registry.put(id, self, contacts().ownDetails, roster.interval().multipliedBy(LIFETIME));
+        }
+        read();
+    }
+
+    private void read() {
+        boolean tookPart = roster.obstacle() == null;
+        roster.update(registry.list(), contacts().ownDetails);
+        channel.discovered(contacts().of(roster.others()));
+        String obstacle = roster.obstacle();
+        if (obstacle == null && problem != null) {
+            log.info("This instance finds the others again.");
+        }
+        problem = obstacle == null
+                ? null
+                : "This instance shares locks, but has no links, and its messages reach no other: " + obstacle;
+        if (obstacle != null && tookPart) {
+            log.error("{}", problem);
+            channel.disconnect(obstacle);
+            registry.remove(id);
+        }
+    }
+
+    private Contacts contacts() {
+        if (contacts == null) {
+            contacts = new Contacts(id, direct);
+        }
+        return contacts;
+    }
+
+    private void failed(RuntimeException failure) {
+        boolean isFirst = problem == null;
+        problem = "This instance finds no new instances until it can use the store again. Its direct links go on. "
+                + failure;
+        log.atLevel(isFirst ? Level.WARN : Level.DEBUG).log("{}", problem);
+    }
+}

@@ -1,0 +1,266 @@
+package io.coordination.discovery;
+
+import io.coordination.channel.Cause;
+import io.coordination.channel.Contact;
+import io.coordination.channel.Frame;
+import io.coordination.channel.MalformedMessageException;
+import io.coordination.channel.Pipe;
+import io.coordination.channel.Transport;
+import io.coordination.runtime.Stepper;
+import io.coordination.time.Alarm;
+import io.coordination.time.Scheduler;
+import io.coordination.time.TimeSource;
+import java.io.ByteArrayOutputStream;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Adds pipes through the store to a transport. A pipe numbers its packets, and breaks if one is lost: links treat it like a socket.
+ * A polled mailbox is read only while there is such a pipe.
+ */
+final class StoreTransport implements Transport {
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
+
+    /** In base64, with its head, a packet fits into a notification of PostgreSQL. */
+    private static final int PACKET_BYTES = 5_700;
+
+    private static final int MOST_PIPES = 4 * Roster.MOST;
+    private static final long POLL = Duration.ofMillis(50).toNanos();
+    private static final String MORE = "more";
+    private static final String LAST = "last";
+    private static final String CLOSE = "close";
+
+    /** Sender, pipe, number, kind, bytes. The name of a pipe begins with the address of its dialer. */
+    private static final Pattern PACKET =
+            Pattern.compile("([0-9a-f]{32}) ([0-9a-f]{33,52}) ([0-9]{1,18}) (more|last|close) (.*)");
+
+    private final Transport direct;
+    private final Mailbox mailbox;
+    private final Executor workers;
+    private final Stepper stepper;
+
+    // In steps
+    private final Map<String, StorePipe> pipes = new LinkedHashMap<>();
+    private final List<Mailbox.Packet> outgoing = new ArrayList<>();
+    private final List<Runnable> whenSent = new ArrayList<>();
+    private boolean isSending;
+    private boolean isClosed;
+    private long pollAt;
+    private long dialed;
+
+    StoreTransport(Transport direct, Mailbox mailbox, TimeSource time, Scheduler scheduler, Executor workers) {
+        this.direct = direct;
+        this.mailbox = mailbox;
+        this.workers = workers;
+        this.stepper = new Stepper(time, scheduler, this::settle);
+    }
+
+    @Override
+    public void listen(Acceptor acceptor) {
+        direct.listen(acceptor);
+        mailbox.open(text -> received(text, acceptor));
+    }
+
+    @Override
+    public void dial(URI address, Pipe.Listener listener) {
+        if (Contact.STORE.equals(address.getScheme())) {
+            stepper.act(now -> open(mailbox.address() + ++dialed, address.getSchemeSpecificPart(), listener));
+        } else {
+            direct.dial(address, listener);
+        }
+    }
+
+    private void open(String name, String other, Pipe.Listener listener) {
+        StorePipe pipe = new StorePipe(name, other, listener);
+        pipes.put(name, pipe);
+        stepper.afterwards(() -> listener.opened(pipe));
+    }
+
+    /** Each link closes its pipe itself, after its farewell. */
+    @Override
+    public void close() {
+        stepper.act(now -> isClosed = true);
+        stepper.close();
+        direct.close();
+    }
+
+    /** Completes when the present writes are sent, and the ones that waited for them. */
+    CompletableFuture<@Nullable Void> flushed() {
+        return sent().thenCompose(first -> sent());
+    }
+
+    private CompletableFuture<@Nullable Void> sent() {
+        CompletableFuture<@Nullable Void> sent = new CompletableFuture<>();
+        stepper.act(now -> whenSent.add(() -> sent.complete(null)));
+        return sent;
+    }
+
+    private void received(String text, Acceptor acceptor) {
+        Matcher packet = PACKET.matcher(text);
+        if (!packet.matches()) {
+            log.debug("A text that came through the store is no packet, and is dropped");
+            return;
+        }
+        String from = packet.group(1);
+        String name = packet.group(2);
+        long number = Long.parseLong(packet.group(3));
+        stepper.act(now -> {
+            if (number == 0
+                    && name.startsWith(from)
+                    && !pipes.containsKey(name)
+                    && pipes.size() < MOST_PIPES
+                    && !isClosed) {
+                open(name, from, acceptor.accept());
+            }
+            StorePipe pipe = pipes.get(name);
+            if (pipe != null) {
+                pipe.received(number, packet.group(4), packet.group(5));
+            }
+        });
+    }
+
+    private long settle(long now) {
+        if (!isSending && !(outgoing.isEmpty() && whenSent.isEmpty())) {
+            isSending = true;
+            List<Mailbox.Packet> packets = List.copyOf(outgoing);
+            List<Runnable> done = List.copyOf(whenSent);
+            outgoing.clear();
+            whenSent.clear();
+            stepper.afterwards(() -> workers.execute(() -> send(packets, done)));
+        }
+        if (pipes.isEmpty() || isClosed) {
+            return Alarm.NEVER;
+        }
+        if (pollAt <= now) {
+            pollAt = Alarm.NEVER;
+            stepper.afterwards(() -> workers.execute(this::poll));
+        }
+        return pollAt;
+    }
+
+    private void send(List<Mailbox.Packet> packets, List<Runnable> done) {
+        try {
+            if (!packets.isEmpty()) {
+                mailbox.send(packets);
+            }
+        } catch (RuntimeException failure) {
+            failed(failure);
+        } finally {
+            // First, so that the next writes of all pipes go together
+            done.forEach(Runnable::run);
+            stepper.act(now -> isSending = false);
+        }
+    }
+
+    private void poll() {
+        try {
+            if (!mailbox.poll()) {
+                return;
+            }
+        } catch (RuntimeException failure) {
+            failed(failure);
+        }
+        stepper.act(now -> pollAt = now + POLL);
+    }
+
+    private void failed(RuntimeException failure) {
+        stepper.act(now -> List.copyOf(pipes.values())
+                .forEach(pipe -> pipe.end("the store does not carry messages: " + failure.getMessage())));
+    }
+
+    private final class StorePipe implements Pipe {
+        private final String name;
+        private final String other;
+        private final Listener listener;
+        private final ByteArrayOutputStream parts = new ByteArrayOutputStream();
+        private long sent;
+        private long received;
+
+        StorePipe(String name, String other, Listener listener) {
+            this.name = name;
+            this.other = other;
+            this.listener = listener;
+        }
+
+        @Override
+        public void write(List<Frame> frames, Runnable written) {
+            byte[] bytes = FrameBytes.write(frames);
+            stepper.act(now -> {
+                if (pipes.get(name) == this) {
+                    for (int from = 0; from < bytes.length; from += PACKET_BYTES) {
+                        int to = Math.min(bytes.length, from + PACKET_BYTES);
+                        add(
+                                to < bytes.length ? MORE : LAST,
+                                Base64.getEncoder().encodeToString(Arrays.copyOfRange(bytes, from, to)));
+                    }
+                    whenSent.add(written);
+                }
+            });
+        }
+
+        private void add(String kind, String data) {
+            outgoing.add(new Mailbox.Packet(
+                    other, String.join(" ", mailbox.address(), name, Long.toString(sent++), kind, data)));
+        }
+
+        void received(long number, String kind, String data) {
+            if (kind.equals(CLOSE)) {
+                drop("the other end closed it.");
+            } else if (number != received++ || parts.size() > FrameBytes.LONGEST) {
+                end("the store has lost a packet.");
+            } else {
+                try {
+                    parts.writeBytes(Base64.getDecoder().decode(data));
+                    if (kind.equals(LAST)) {
+                        List<Frame> frames = FrameBytes.read(parts.toByteArray());
+                        parts.reset();
+                        stepper.afterwards(() -> listener.received(frames));
+                    }
+                } catch (MalformedMessageException | IllegalArgumentException malformed) {
+                    stepper.afterwards(
+                            () -> listener.malformed(Cause.MALFORMED, String.valueOf(malformed.getMessage())));
+                }
+            }
+        }
+
+        @Override
+        public void close() {
+            stepper.act(now -> end("closed here."));
+        }
+
+        void end(String reason) {
+            if (pipes.get(name) == this) {
+                add(CLOSE, "");
+                drop(reason);
+            }
+        }
+
+        private void drop(String reason) {
+            pipes.remove(name);
+            stepper.afterwards(() -> listener.closed(reason));
+        }
+
+        @Override
+        public boolean isMutuallyAuthenticated() {
+            return false;
+        }
+
+        @Override
+        public String remote() {
+            return Contact.STORE + ":" + other;
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package io.coordination.jdbc;
+
+import io.coordination.discovery.Mailbox;
+import io.coordination.runtime.SecureNonces;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** Carries packets in a table, for databases without notifications. A receiver deletes the rows that it has read. */
+public final class TableMailbox implements Mailbox {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
+    private static final int AT_A_TIME = 256;
+
+    /** Older packets are for processes that have ended. */
+    private static final Duration KEPT = Duration.ofMinutes(1);
+
+    private final String address = new SecureNonces().hex();
+    private final OwnConnections database;
+    private final String table;
+    private volatile Consumer<String> receiver = text -> {};
+    private volatile boolean hasWarned;
+    private long sent;
+    private long sweepAt = System.nanoTime();
+
+    /** The table is used only between processes that have no direct link. */
+    public TableMailbox(DataSource dataSource, MailboxTable table, Duration patience) {
+        this.database = new OwnConnections(dataSource, patience);
+        this.table = table.name();
+    }
+
+    @Override
+    public String address() {
+        return address;
+    }
+
+    @Override
+    public void open(Consumer<String> value) {
+        receiver = value;
+    }
+
+    @Override
+    public void send(List<Packet> packets) {
+        for (int from = 0; from < packets.size(); from += AT_A_TIME) {
+            List<Packet> some = packets.subList(from, Math.min(packets.size(), from + AT_A_TIME));
+            List<Object> values = new ArrayList<>();
+            some.forEach(packet -> values.addAll(List.of(packet.to(), address, ++sent, packet.text())));
+            int unused = run(jdbc -> jdbc.update(
+                    "insert into " + table + " (receiver, sender, packet_number, packet, sent_at) values "
+                            + String.join(
+                                    ", ",
+                                    Collections.nCopies(
+                                            some.size(),
+                                            "(?, ?, ?, ?, " + Database.of(jdbc).now() + ")")),
+                    values.toArray()));
+        }
+        if (System.nanoTime() - sweepAt >= 0) {
+            sweepAt = System.nanoTime() + KEPT.toNanos();
+            int unused = run(jdbc -> jdbc.update(
+                    "delete from " + table + " where sent_at < "
+                            + Database.of(jdbc).now() + " - ?",
+                    LeaseSql.micros(KEPT)));
+        }
+    }
+
+    @Override
+    public boolean poll() {
+        record Row(String sender, long number, String text) {}
+        // The window of each link bounds the rows
+        List<Row> rows = run(jdbc -> jdbc.query(
+                "select sender, packet_number, packet from " + table
+                        + " where receiver = ? order by sender, packet_number",
+                (row, index) -> new Row(row.getString(1), row.getLong(2), row.getString(3)),
+                address));
+        Map<String, Long> last = new HashMap<>();
+        for (Row row : rows) {
+            last.put(row.sender, row.number);
+            receiver.accept(row.text);
+        }
+        last.forEach((sender, number) -> run(jdbc -> jdbc.update(
+                "delete from " + table + " where receiver = ? and sender = ? and packet_number <= ?",
+                address,
+                sender,
+                number)));
+        return true;
+    }
+
+    private <T> T run(Function<JdbcTemplate, T> statement) {
+        try {
+            return database.run(statement);
+        } catch (DataAccessException failure) {
+            RuntimeException explained = SqlErrors.explained(failure, "", table, MailboxTable.SCRIPT);
+            if (explained != failure && !hasWarned) {
+                hasWarned = true;
+                log.warn("Messages reach only instances with a direct link. {}", explained.getMessage());
+            }
+            throw explained;
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.coordination.redis;
+
+import io.coordination.discovery.Mailbox;
+import io.coordination.runtime.SecureNonces;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.core.StringRedisTemplate;
+
+/** Carries packets in channels of Redis, one for each process. It listens while the application runs. */
+public final class RedisMailbox implements Mailbox, SmartLifecycle {
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
+    private static final Script SEND = Script.read("send");
+
+    private final String address = new SecureNonces().hex();
+    private final RedisConnectionFactory connections;
+    private final StringRedisTemplate redis;
+    private final String prefix;
+    private volatile Consumer<String> receiver = text -> {};
+    private volatile @Nullable RedisSubscription subscription;
+
+    /** The prefix is that of the store. */
+    public RedisMailbox(RedisConnectionFactory connections, String prefix) {
+        this.connections = connections;
+        this.redis = new StringRedisTemplate(new OwnConnections(connections));
+        this.prefix = prefix + ":mailbox:";
+    }
+
+    @Override
+    public String address() {
+        return address;
+    }
+
+    @Override
+    public void open(Consumer<String> value) {
+        receiver = value;
+    }
+
+    @Override
+    public void send(List<Packet> packets) {
+        RedisSubscription own = subscription;
+        if (own == null) {
+            throw new IllegalStateException("This application is stopped.");
+        }
+        // An answer that comes before the subscription would be lost
+        own.tried.join();
+        // The key is never written. In a cluster it sends all packets to one server, which keeps their order
+        Object unused = SEND.run(
+                redis,
+                List.of(prefix + address),
+                packets.stream()
+                        .flatMap(packet -> Stream.of(prefix + packet.to(), packet.text()))
+                        .toArray());
+    }
+
+    @Override
+    public void start() {
+        subscription = new RedisSubscription(
+                        connections,
+                        prefix + address,
+                        text -> receiver.accept(text),
+                        failure -> log.info("Redis carries no messages at the moment; direct links do: {}", failure))
+                .begin("coordination-mailbox");
+    }
+
+    @Override
+    public void stop() {
+        RedisSubscription last = subscription;
+        subscription = null;
+        if (last != null) {
+            last.end();
+            last.tried.complete(null);
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return subscription != null;
+    }
+
+    /** Just after the connection factory. */
+    @Override
+    public int getPhase() {
+        return 1;
+    }
+}

@@ -1,0 +1,173 @@
+package io.coordination.spring.autoconfigure;
+
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.channel.Channel;
+import io.coordination.channel.PeerChannel;
+import io.coordination.discovery.Discovery;
+import io.coordination.discovery.Mailbox;
+import io.coordination.discovery.Registry;
+import io.coordination.election.InstanceCoordinator;
+import io.coordination.jdbc.JdbcRegistry;
+import io.coordination.jdbc.LockTable;
+import io.coordination.jdbc.MailboxTable;
+import io.coordination.jdbc.TableMailbox;
+import io.coordination.redis.RedisMailbox;
+import io.coordination.redis.RedisRegistry;
+import io.coordination.runtime.Workers;
+import io.coordination.spring.actuate.PeerStatus;
+import io.coordination.spring.autoconfigure.CoordinationProperties.Jdbc;
+import io.coordination.spring.autoconfigure.CoordinationProperties.Peers;
+import io.coordination.stomp.DirectLinks;
+import io.coordination.stomp.StompTransport;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
+import org.springframework.core.env.Environment;
+
+/** Links between instances that are not listed, and find each other in the database or the Redis of their locks. */
+@AutoConfiguration(
+        before = CoordinationAutoConfiguration.class,
+        after = {
+            CoordinationPeersAutoConfiguration.class,
+            JdbcLocksAutoConfiguration.class,
+            RedisLocksAutoConfiguration.class
+        })
+@ConditionalOnBean(name = "coordinationPolledLeaseStore")
+@ConditionalOnMissingBean(Channel.class)
+@ConditionalOnProperty(name = "coordination.peers.enabled", matchIfMissing = true)
+public final class CoordinationDiscoveryAutoConfiguration {
+    static final String DISCOVERY = "coordinationDiscovery";
+
+    /** The start and the end of the application wait no longer for the store. */
+    private static final long PATIENCE_SECONDS = 3;
+
+    @Bean(DISCOVERY)
+    Discovery coordinationDiscovery(
+            CoordinationProperties properties,
+            OwnProcess own,
+            ObjectProvider<SslBundles> bundles,
+            Environment environment,
+            Registry registry,
+            Mailbox mailbox) {
+        Peers peers = properties.peers();
+        AtomicReference<PeerChannel> channel = new AtomicReference<>();
+        StompTransport transport = !peers.direct()
+                ? null
+                : CoordinationPeersAutoConfiguration.transport(
+                        peers,
+                        Objects.requireNonNullElse(peers.port(), 0),
+                        bundles,
+                        (cause, reason, remote) ->
+                                Objects.requireNonNull(channel.get()).refused(cause, reason, remote));
+        Discovery discovery = new Discovery(
+                own.id(),
+                properties.discoveredCluster(environment),
+                registry,
+                mailbox,
+                new DirectLinks(transport, peers.advertise()),
+                own.time(),
+                own.scheduler(),
+                Workers.onDemand("coordination-discovery"));
+        channel.set(discovery.channel());
+        return discovery;
+    }
+
+    @Bean(destroyMethod = "close")
+    PeerChannel coordinationChannel(Discovery discovery, ApplicationEvents events) {
+        Channel.Subscription unused = discovery.channel().watch(events::memberChanged);
+        return discovery.channel();
+    }
+
+    @Bean
+    CoordinationLifecycle coordinationDiscoveryLifecycle(
+            Discovery discovery,
+            ObjectProvider<CrossInstanceSynchronizer> synchronizers,
+            ObjectProvider<InstanceCoordinator> coordinators,
+            ApplicationContext context) {
+        return new CoordinationLifecycle(Phases.PEERS, context)
+                .onFirstStart(() -> {
+                    // Beans that receive messages are created before the links open
+                    synchronizers.forEach(Objects::requireNonNull);
+                    coordinators.forEach(Objects::requireNonNull);
+                    discovery.channel().start();
+                })
+                .onEveryStart(() -> inTime(discovery.register()).join())
+                .onPause(() -> inTime(discovery.unregister()))
+                .onClose(() -> {
+                    inTime(discovery.unregister()).join();
+                    return inTime(discovery.leave());
+                });
+    }
+
+    private static CompletableFuture<Boolean> inTime(CompletableFuture<?> call) {
+        return call.thenApply(done -> true).completeOnTimeout(false, PATIENCE_SECONDS, TimeUnit.SECONDS);
+    }
+
+    @Bean
+    PeerStatus coordinationPeerStatus(
+            CoordinationProperties properties, OwnProcess own, Discovery discovery, Environment environment) {
+        return new PeerStatus(own.id().nodeId(), properties.discoveredCluster(environment), discovery);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnProperty(name = "coordination.store", havingValue = "jdbc")
+    static class InDatabase {
+        @Bean
+        @DependsOn("coordinationJdbcLeaseStore")
+        JdbcRegistry coordinationRegistry(
+                CoordinationProperties properties, ListableBeanFactory beans, Environment environment) {
+            Jdbc jdbc = properties.jdbc();
+            return new JdbcRegistry(
+                    new DataSources(jdbc, beans).named(),
+                    new LockTable(jdbc.lockTable(), jdbc.effectiveApplication(environment)),
+                    properties.discoveredCluster(environment),
+                    JdbcLocksAutoConfiguration.PATIENCE);
+        }
+
+        @Bean
+        @DependsOn("coordinationJdbcLeaseStore")
+        Mailbox coordinationMailbox(CoordinationProperties properties, ListableBeanFactory beans, JdbcWakeUps wakeUps) {
+            if (wakeUps.postgres() != null) {
+                return wakeUps.postgres().mailbox();
+            }
+            Jdbc jdbc = properties.jdbc();
+            return new TableMailbox(
+                    new DataSources(jdbc, beans).ofMailbox(),
+                    new MailboxTable(jdbc.mailboxTable()),
+                    JdbcLocksAutoConfiguration.PATIENCE);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnProperty(name = "coordination.store", havingValue = "redis")
+    static class InRedis {
+        @Bean
+        RedisRegistry coordinationRegistry(
+                CoordinationProperties properties, ListableBeanFactory beans, Environment environment) {
+            return new RedisRegistry(
+                    RedisLocksAutoConfiguration.connections(properties, beans),
+                    properties.redis().effectivePrefix(environment),
+                    properties.discoveredCluster(environment));
+        }
+
+        @Bean
+        RedisMailbox coordinationMailbox(
+                CoordinationProperties properties, ListableBeanFactory beans, Environment environment) {
+            return new RedisMailbox(
+                    RedisLocksAutoConfiguration.connections(properties, beans),
+                    properties.redis().effectivePrefix(environment));
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package io.coordination.stomp;
+
+import io.coordination.channel.LinkException;
+import io.coordination.channel.Pipe;
+import io.coordination.discovery.DirectTransport;
+import java.net.InetAddress;
+import java.net.URI;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A {@link StompTransport} that finds its own addresses. */
+public final class DirectLinks implements DirectTransport {
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
+
+    private final @Nullable StompTransport transport;
+    private final @Nullable String advertised;
+    private volatile List<URI> addresses = List.of();
+
+    /**
+     * Does nothing before {@link #listen}.
+     *
+     * @param transport null if this process neither listens nor dials
+     * @param advertised the host, perhaps with a port, that others dial; null to find it
+     */
+    public DirectLinks(@Nullable StompTransport transport, @Nullable String advertised) {
+        this.transport = transport;
+        this.advertised = advertised;
+    }
+
+    /** {@return an advertised host or host:port as an address} Throws {@link IllegalArgumentException} if it is none. */
+    public static URI parse(String advertised) {
+        boolean isBareIpv6 = advertised.matches("[0-9a-fA-F]*:[0-9a-fA-F]*:[0-9a-fA-F:.]*");
+        URI address = URI.create("//" + (isBareIpv6 ? "[" + advertised + "]" : advertised));
+        if (address.getHost() == null || address.getPort() > 65_535 || !advertised.matches("[^/?#@]{1,260}")) {
+            throw new IllegalArgumentException("It is a host, or host:port, but was \"" + advertised + "\".");
+        }
+        return address;
+    }
+
+    @Override
+    public void listen(Acceptor acceptor) {
+        if (transport == null) {
+            return;
+        }
+        try {
+            transport.listen(acceptor);
+        } catch (LinkException noPort) {
+            log.warn("{} This instance dials the others, or reaches them through the store.", noPort.getMessage());
+            return;
+        }
+        URI given = advertised == null ? null : parse(advertised);
+        InetAddress bound = transport.settings.address();
+        List<String> hosts = given != null
+                ? List.of(given.getHost())
+                : bound != null && !bound.isAnyLocalAddress()
+                        ? List.of(MachineAddresses.host(bound))
+                        : MachineAddresses.find().toRegister();
+        int port = given != null && given.getPort() > 0 ? given.getPort() : transport.port();
+        String scheme = transport.settings.tls() == null ? "ws://" : "wss://";
+        addresses = hosts.stream()
+                .map(host -> URI.create(scheme + host + ":" + port))
+                .toList();
+        log.info("Other instances find this one in the store, and link at {}", addresses);
+    }
+
+    @Override
+    public List<URI> addresses() {
+        return addresses;
+    }
+
+    @Override
+    public List<URI> toDial(List<URI> registered) {
+        return transport == null ? List.of() : MachineAddresses.find().toDial(registered);
+    }
+
+    @Override
+    public void dial(URI address, Pipe.Listener listener) {
+        Objects.requireNonNull(transport).dial(address, listener);
+    }
+
+    @Override
+    public void close() {
+        if (transport != null) {
+            transport.close();
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.coordination.stomp;
+
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Chooses among the addresses of machines. It uses no host names, which other machines may be unable to resolve.
+ *
+ * @param hosts the addresses of this machine as hosts of a URI, IPv4 first, without the loopback
+ */
+record MachineAddresses(List<String> hosts) {
+    private static final int MOST = 6;
+    private static final String LOOPBACK = host(InetAddress.getLoopbackAddress());
+
+    static MachineAddresses find() {
+        List<InetAddress> found = new ArrayList<>();
+        try {
+            // By index: bridges of containers come after the network of the machine
+            for (NetworkInterface network : NetworkInterface.networkInterfaces()
+                    .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
+                    .toList()) {
+                if (network.isUp()) {
+                    network.inetAddresses().forEach(found::add);
+                }
+            }
+        } catch (SocketException hidden) {
+            LoggerFactory.getLogger(MachineAddresses.class)
+                    .warn(
+                            "The addresses of this machine are unknown. Set coordination.peers.advertise. {}",
+                            hidden.toString());
+        }
+        return of(found);
+    }
+
+    static MachineAddresses of(List<InetAddress> all) {
+        return new MachineAddresses(all.stream()
+                .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
+                .sorted(Comparator.comparing(Inet6Address.class::isInstance))
+                .map(MachineAddresses::host)
+                .toList());
+    }
+
+    static String host(InetAddress address) {
+        return address instanceof Inet6Address
+                ? "[" + address.getHostAddress().replaceFirst("%.*", "") + "]"
+                : address.getHostAddress();
+    }
+
+    /** The hosts of a port that is open at all addresses. The loopback is the last one. */
+    List<String> toRegister() {
+        return Stream.concat(hosts.stream().limit(MOST), Stream.of(LOOPBACK)).toList();
+    }
+
+    /** Leaves out addresses that this machine has too, such as that of a Docker bridge. If none is left, both run on this machine. */
+    List<URI> toDial(List<URI> registered) {
+        if (registered.size() <= 1) {
+            return registered;
+        }
+        int last = registered.size() - 1;
+        List<URI> elsewhere = registered.subList(0, last).stream()
+                .filter(address -> !hosts.contains(String.valueOf(address.getHost())))
+                .toList();
+        return elsewhere.isEmpty() ? List.of(registered.get(last)) : elsewhere;
+    }
+}

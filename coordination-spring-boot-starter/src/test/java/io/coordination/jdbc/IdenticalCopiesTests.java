@@ -1,0 +1,219 @@
+package io.coordination.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.coordination.annotation.CausalListener;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.MessageSettings;
+import io.coordination.connection.ConnectionStateSynchronizer;
+import io.coordination.election.InstanceCoordinator;
+import io.coordination.redis.RealRedis;
+import io.coordination.spring.actuate.CoordinationEndpoint;
+import io.coordination.spring.actuate.CoordinationNode;
+import io.coordination.spring.actuate.PeerReport;
+import io.coordination.stomp.FreePort;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+
+/** The same application several times, with nothing configured but its store. */
+@ExtendWith(OutputCaptureExtension.class)
+class IdenticalCopiesTests {
+    private final String application = "shop-" + UUID.randomUUID();
+    private final List<ConfigurableApplicationContext> copies = new ArrayList<>();
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class Shop {
+        final List<String> heard = new CopyOnWriteArrayList<>();
+
+        @CausalListener("prices")
+        void hear(String price) {
+            heard.add(price);
+        }
+    }
+
+    @AfterEach
+    void closeAll() {
+        copies.forEach(ConfigurableApplicationContext::close);
+    }
+
+    private ConfigurableApplicationContext start(String store, String... arguments) {
+        boolean isRedis = store.equals("REDIS");
+        ConfigurableApplicationContext copy = new SpringApplicationBuilder(Shop.class)
+                .web(WebApplicationType.NONE)
+                .properties(
+                        "coordination.store=" + (isRedis ? "redis" : "jdbc"),
+                        "spring.application.name=" + application,
+                        "coordination.jdbc.initialize-schema=always",
+                        "coordination.jdbc.lock-table=locks_of_copies",
+                        "coordination.jdbc.state-table=states_of_copies",
+                        "coordination.election.groups.jobs.priority=0",
+                        "management.endpoints.web.exposure.include=coordination")
+                .initializers((GenericApplicationContext context) -> {
+                    if (isRedis) {
+                        context.registerBean(
+                                LettuceConnectionFactory.class,
+                                () -> new LettuceConnectionFactory(
+                                        "localhost", RealRedis.connections().getPort()));
+                    } else {
+                        context.getBeanFactory()
+                                .registerSingleton(
+                                        "dataSource",
+                                        new DelegatingDataSource(
+                                                RealDatabase.valueOf(store).dataSource()));
+                    }
+                })
+                .run(arguments);
+        copies.add(copy);
+        return copy;
+    }
+
+    private static void eventually(ThrowingRunnable assertion) {
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(assertion);
+    }
+
+    private static List<PeerReport.MemberRow> members(ConfigurableApplicationContext copy) {
+        return copy.getBean(CoordinationEndpoint.class)
+                .report(null, null)
+                .peers()
+                .members();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "H2,direct",
+        "H2,store",
+        "POSTGRESQL,direct",
+        "POSTGRESQL,store",
+        "MARIADB,direct",
+        "MARIADB,store",
+        "REDIS,direct",
+        "REDIS,store"
+    })
+    void copiesShareMessagesALeaderAndTheirConnections(String store, String way) {
+        for (int i = 0; i < 3; i++) {
+            start(store, "--coordination.peers.direct=" + way.equals("direct"));
+        }
+        for (var copy : copies) {
+            eventually(() -> assertThat(members(copy))
+                    .extracting(PeerReport.MemberRow::way)
+                    .containsExactly(way, way));
+            eventually(() -> assertThat(
+                            copy.getBean(ConnectionStateSynchronizer.class).connections())
+                    .hasSize(3));
+        }
+
+        String large = "9".repeat(MessageSettings.LARGEST_PAYLOAD);
+        CrossInstanceSynchronizer messages = copies.get(2).getBean(CrossInstanceSynchronizer.class);
+        messages.publish("prices", large);
+        messages.publish("prices", "5");
+        for (var copy : copies) {
+            eventually(() -> assertThat(copy.getBean(Shop.class).heard).containsExactly(large, "5"));
+        }
+        awaitOneLeader();
+
+        copies.remove(0).close();
+        copies.forEach(copy -> eventually(() -> assertThat(members(copy)).hasSize(1)));
+        awaitOneLeader();
+    }
+
+    private void awaitOneLeader() {
+        List<InstanceCoordinator> all = copies.stream()
+                .map(copy -> copy.getBean(InstanceCoordinator.class))
+                .toList();
+        eventually(() -> {
+            assertThat(all)
+                    .filteredOn(each -> each.leadership("jobs").isPresent())
+                    .hasSize(1);
+            assertThat(all.stream().map(each -> each.status("jobs").leader()).distinct())
+                    .hasSize(1);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"H2", "POSTGRESQL", "MARIADB", "REDIS"})
+    void applicationsInOneStoreAreApart(String store) {
+        start(store);
+        assertThat(members(start(store, "--spring.application.name=other-" + application)))
+                .isEmpty();
+        assertThat(members(start(store))).hasSize(1);
+    }
+
+    @Test
+    void aRestartedCopyGetsItsNameBack() {
+        String first = name(start("H2"));
+        assertThat(name(start("H2"))).isEqualTo(first + ".2");
+        copies.remove(0).close();
+        assertThat(name(start("H2"))).isEqualTo(first);
+    }
+
+    private static String name(ConfigurableApplicationContext copy) {
+        return copy.getBean(CoordinationNode.class).id();
+    }
+
+    @Test
+    void copiesKnowALeaderThatDoesNotRegisterAndFollowIt() {
+        start("H2", "--coordination.peers.enabled=false", "--coordination.node-id=apart");
+        awaitOneLeader();
+        start("H2");
+        start("H2");
+        awaitOneLeader();
+        copies.remove(0).close();
+        awaitOneLeader();
+    }
+
+    @Test
+    void anAddressOfAnotherApplicationIsRefusedAndTheStoreIsUsed(CapturedOutput output) {
+        int port = FreePort.find();
+        start("REDIS", "--spring.application.name=other", "--coordination.peers.port=" + port);
+        start("REDIS", "--coordination.peers.advertise=127.0.0.1:" + port);
+        var second = start("REDIS", "--coordination.peers.advertise=127.0.0.1:" + port);
+        eventually(() -> assertThat(members(second).get(0).detour()).contains("belongs to another application"));
+        eventually(() -> assertThat(output)
+                .containsPattern("WARN.*Refused .*another application")
+                .containsPattern("WARN.*No link with .*another application")
+                .contains("is linked through the store"));
+    }
+
+    @Test
+    void aSecondCopyWithTheSamePortDialsTheFirst() {
+        String port = "--coordination.peers.port=" + FreePort.find();
+        var first = start("H2", port);
+        start("H2", port);
+        eventually(() ->
+                assertThat(members(first)).extracting(PeerReport.MemberRow::way).containsExactly("direct"));
+    }
+
+    @Test
+    void aPausedContextIsFoundWhenItGoesOn() {
+        var paused = start("REDIS");
+        paused.pause();
+        var other = start("REDIS");
+        assertThat(members(other)).isEmpty();
+        paused.restart();
+        eventually(() -> assertThat(members(other))
+                .extracting(PeerReport.MemberRow::state)
+                .containsExactly("up"));
+    }
+}
