@@ -13,19 +13,6 @@ box-office:
 
 coordination:
   node-id: ${box}
-  peers:
-    # Where they find each other. A lock is held by whoever has two of the three votes.
-    members:
-      box-a: ws://127.0.0.1:8090
-      box-b: ws://127.0.0.1:8091
-      box-c: ws://127.0.0.1:8092
-    # A secret that everybody can read protects nothing. It does here, where all instances listen on this machine only: they show it
-    # to each other, and nobody else can reach them. Yours comes from the environment or a vault.
-    address: 127.0.0.1
-    secret: everybody knows this one, it is for the demo on loopback
-    # How long a vote lasts: so long a seat stays locked after the instance that holds it died, and so long nobody gets a lock after all
-    # instances have started anew. A lease of a living holder is renewed for as long as needed.
-    grant: 2s
   locks:
     # A buyer gives up after this time and is told that the seat is busy.
     wait-at-most: 15s
@@ -91,6 +78,28 @@ management:
         include: health, info, metrics, prometheus, coordination
 
 ---
+# The instances are listed, unless they are copies that find each other in the store.
+spring:
+  config:
+    activate:
+      on-profile: "!copy"
+
+coordination:
+  peers:
+    # Where they find each other. A lock is held by whoever has two of the three votes.
+    members:
+      box-a: ws://127.0.0.1:8090
+      box-b: ws://127.0.0.1:8091
+      box-c: ws://127.0.0.1:8092
+    # A secret that everybody can read protects nothing. It does here, where all instances listen on this machine only: they show it
+    # to each other, and nobody else can reach them. Yours comes from the environment or a vault.
+    address: 127.0.0.1
+    secret: everybody knows this one, it is for the demo on loopback
+    # How long a vote lasts: so long a seat stays locked after the instance that holds it died, and so long nobody gets a lock after all
+    # instances have started anew. A lease of a living holder is renewed for as long as needed.
+    grant: 2s
+
+---
 # One instance a process: the database is another one, see the README.
 spring:
   config:
@@ -124,7 +133,7 @@ coordination:
 spring:
   config:
     activate:
-      on-profile: jdbc
+      on-profile: jdbc | copy
 
 coordination:
   store: jdbc

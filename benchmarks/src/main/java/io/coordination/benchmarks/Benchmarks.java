@@ -4,6 +4,7 @@ import io.coordination.benchmarks.clock.ClocksSuite;
 import io.coordination.benchmarks.footprint.Footprint;
 import io.coordination.benchmarks.messages.MessagesSuite;
 import io.coordination.benchmarks.operation.OperationsSuite;
+import io.coordination.benchmarks.peers.CopiesSuite;
 import io.coordination.benchmarks.peers.FailoverSuite;
 import io.coordination.benchmarks.peers.PeersSuite;
 import io.coordination.benchmarks.peers.StoresSuite;
@@ -60,6 +61,7 @@ public final class Benchmarks {
         all.put("peers", () -> new PeersSuite(rounds, iteration).run());
         all.put("stores", () -> new StoresSuite(rounds, iteration).run());
         all.put("messages", () -> new MessagesSuite(rounds, iteration).run());
+        all.put("copies", () -> new CopiesSuite().run());
         all.put("states", () -> new StateSuite(comparison).run());
         all.put("failover", () -> new FailoverSuite(5 * rounds).run());
         return all;

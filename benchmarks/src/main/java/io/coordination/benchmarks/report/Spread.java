@@ -30,7 +30,9 @@ public record Spread(double least, double median, double greatest) {
 
     /** The middle, and the others in brackets. */
     public String inWords() {
-        return number(median) + " (" + number(least) + " to " + number(greatest) + ")";
+        return least == greatest
+                ? number(median)
+                : number(median) + " (" + number(least) + " to " + number(greatest) + ")";
     }
 
     /** With as many digits as a reader can use. */

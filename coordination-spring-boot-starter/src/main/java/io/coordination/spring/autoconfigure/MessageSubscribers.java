@@ -58,8 +58,9 @@ final class MessageSubscribers implements SubscriberRegistry {
             started = synchronizer;
         }
         if (isApart && hasAny()) {
-            log.warn("Messages reach only this instance, as it knows of no others. List them in"
-                    + " coordination.peers.members, or ignore this if there is one instance only.");
+            log.warn(
+                    "Messages reach only this instance, as it knows of no others. Leave coordination.peers.enabled on, list them in"
+                            + " coordination.peers.members, or ignore this if there is one instance only.");
         }
         warnOfSeveralTypes(codec);
         logUnusedTopics();

@@ -1,0 +1,149 @@
+package io.coordination.benchmarks.peers;
+
+import io.coordination.ProcessId;
+import io.coordination.benchmarks.loopback.Loopback;
+import io.coordination.benchmarks.loopback.Patience;
+import io.coordination.benchmarks.loopback.Quiet;
+import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.Latencies;
+import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.Spread;
+import io.coordination.channel.MemberState;
+import io.coordination.jdbc.LockTable;
+import io.coordination.stomp.StompTransport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+
+/** Measures how copies find each other, and their messages through the store. */
+public final class CopiesSuite {
+    private static final int MANY = 50;
+    private static final int IDLE_SECONDS = 25;
+    private static final int PER_SECOND = 1_000;
+    private static final int FLOOD = 20_000;
+
+    private final Goals goals = new Goals();
+    private final List<Copy> copies = new ArrayList<>();
+    private int started;
+
+    public Page run() throws Exception {
+        Quiet.please();
+        Page page = new Page("Identical copies");
+        page.paragraph(
+                "All copies are in one JVM, without Spring, each with connections of its own to a server on this machine. Each figure is of one trial. Messages have 100 bytes.");
+        try (Postgres postgres = new Postgres()) {
+            new ResourceDatabasePopulator(new ClassPathResource(LockTable.SCRIPT)).execute(postgres.pool());
+            measure("PostgreSQL", self -> Copy.Access.of(postgres, self));
+        }
+        try (Redis redis = new Redis()) {
+            measure("Redis", self -> Copy.Access.of(redis));
+        }
+        goals.addTo(page);
+        return page;
+    }
+
+    private void measure(String store, Function<ProcessId, Copy.Access> access) throws InterruptedException {
+        Supplier<Copy> direct = () -> add(access, Loopback.transport(0));
+        three(store + ", direct links: ", direct);
+        three(store + ", through the store: ", () -> add(access, null));
+        many(store + ": ", direct);
+    }
+
+    private Copy add(Function<ProcessId, Copy.Access> access, @Nullable StompTransport direct) {
+        ProcessId self = new ProcessId("copy-" + started++, System.currentTimeMillis());
+        Copy copy = new Copy(self, access.apply(self), direct);
+        copies.add(copy);
+        return copy;
+    }
+
+    private void three(String setting, Supplier<Copy> next) throws InterruptedException {
+        next.get().start();
+        next.get().start();
+        TimeUnit.SECONDS.sleep(3);
+        Copy last = next.get();
+        goals.atMost(
+                setting + "seconds from the start of a third copy until all have its message",
+                2,
+                one(seconds(
+                        () -> {
+                            last.start();
+                            last.publish();
+                        },
+                        copy -> copy.heard.sum() == 1)));
+        goals.atLeast(
+                setting + "messages a second from one copy to all",
+                PER_SECOND,
+                one(FLOOD
+                        / seconds(
+                                () -> IntStream.range(0, FLOOD).forEach(i -> last.publish()),
+                                copy -> copy.heard.sum() == 1 + FLOOD)));
+        copies.forEach(copy -> copy.latencies = new Latencies());
+        seconds(() -> drip(last), copy -> copy.heard.sum() == 1 + FLOOD + 2 * PER_SECOND);
+        copies.remove(last);
+        goals.atMost(
+                setting + "median at 1,000 messages a second, ms",
+                50,
+                one(Latencies.micros(copies.stream().map(copy -> copy.latencies).toList(), 0.5) / 1_000));
+        goals.atMost(
+                setting + "seconds until a stopped copy is gone",
+                1,
+                one(seconds(last::leave, copy -> copy.members(member -> member.state() != MemberState.GONE) == 1)));
+        last.close();
+        closeAll();
+    }
+
+    private static void drip(Copy from) {
+        long start = System.nanoTime();
+        for (int i = 0; i < 2 * PER_SECOND; i++) {
+            LockSupport.parkNanos(start + TimeUnit.SECONDS.toNanos(i) / PER_SECOND - System.nanoTime());
+            from.publish();
+        }
+    }
+
+    private void many(String setting, Supplier<Copy> next) throws InterruptedException {
+        List<Copy> all = Stream.generate(next).limit(MANY).toList();
+        goals.atMost(
+                setting + "seconds until 50 copies that start at once are all linked directly",
+                10,
+                one(seconds(
+                        () -> all.forEach(Copy::start),
+                        copy -> copy.members(member -> member.linked() != null && member.detour() == null)
+                                == MANY - 1)));
+        TimeUnit.SECONDS.sleep(3);
+        all.forEach(copy -> copy.statements.reset());
+        TimeUnit.SECONDS.sleep(IDLE_SECONDS);
+        goals.atMost(
+                setting + "statements a second of 50 idle copies",
+                10,
+                one(all.stream()
+                                .mapToDouble(copy -> copy.statements.doubleValue())
+                                .sum()
+                        / IDLE_SECONDS));
+        closeAll();
+    }
+
+    private double seconds(Runnable action, Predicate<Copy> done) throws InterruptedException {
+        long start = System.nanoTime();
+        action.run();
+        Patience.until(() -> copies.stream().allMatch(done), "all copies are done");
+        return (System.nanoTime() - start) / 1e9;
+    }
+
+    private static Spread one(double value) {
+        return Spread.of(List.of(value));
+    }
+
+    private void closeAll() {
+        copies.forEach(Copy::close);
+        copies.clear();
+    }
+}

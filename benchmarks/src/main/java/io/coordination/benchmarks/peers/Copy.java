@@ -1,0 +1,146 @@
+package io.coordination.benchmarks.peers;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.coordination.ProcessId;
+import io.coordination.benchmarks.report.Latencies;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.Subscriber;
+import io.coordination.causal.SynchronizerBuilder;
+import io.coordination.channel.Member;
+import io.coordination.discovery.Discovery;
+import io.coordination.discovery.Mailbox;
+import io.coordination.discovery.Registry;
+import io.coordination.discovery.Registry.Entry;
+import io.coordination.jdbc.JdbcRegistry;
+import io.coordination.jdbc.LockTable;
+import io.coordination.jdbc.PostgresWakeUps;
+import io.coordination.redis.RedisMailbox;
+import io.coordination.redis.RedisRegistry;
+import io.coordination.runtime.SystemScheduler;
+import io.coordination.runtime.SystemTimeSource;
+import io.coordination.runtime.Workers;
+import io.coordination.spring.message.PlainPayloadCodec;
+import io.coordination.stomp.DirectLinks;
+import io.coordination.stomp.StompTransport;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+
+/** A copy of an application without Spring: discovery, links and messages, on connections of its own. */
+final class Copy implements AutoCloseable {
+    private static final String CLUSTER = "bench";
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    /** The part of one copy in a store. */
+    record Access(Registry registry, Mailbox mailbox, Runnable end) {
+        static Access of(Postgres postgres, ProcessId self) {
+            HikariDataSource pool = postgres.pool();
+            pool.setMaximumPoolSize(3);
+            pool.setMinimumIdle(1);
+            PostgresWakeUps wakeUps = new PostgresWakeUps(pool, self, PATIENCE);
+            return new Access(
+                    new JdbcRegistry(pool, new LockTable(LockTable.DEFAULT_NAME), CLUSTER, PATIENCE),
+                    wakeUps.mailbox(),
+                    () -> {
+                        wakeUps.close();
+                        pool.close();
+                    });
+        }
+
+        static Access of(Redis redis) {
+            LettuceConnectionFactory connections = redis.connect();
+            RedisMailbox mailbox = new RedisMailbox(connections, CLUSTER);
+            mailbox.start();
+            return new Access(new RedisRegistry(connections, CLUSTER, CLUSTER), mailbox, () -> {
+                mailbox.stop();
+                connections.destroy();
+            });
+        }
+    }
+
+    final LongAdder statements = new LongAdder();
+    final LongAdder heard = new LongAdder();
+    volatile Latencies latencies = new Latencies();
+    private final SystemTimeSource time = new SystemTimeSource();
+    private final SystemScheduler timer = new SystemScheduler(time);
+    private final Access access;
+    private final Discovery discovery;
+    private final CrossInstanceSynchronizer messages;
+
+    Copy(ProcessId self, Access access, @Nullable StompTransport direct) {
+        this.access = access;
+        // An application has connected before its links start
+        Object unused = access.registry.list();
+        discovery = new Discovery(
+                self,
+                CLUSTER,
+                new Counted(),
+                access.mailbox,
+                new DirectLinks(direct, null),
+                time,
+                timer,
+                Workers.onDemand("discovery"));
+        messages = new SynchronizerBuilder(self, new PlainPayloadCodec())
+                .channel(discovery.channel())
+                .timeSource(time)
+                .scheduler(timer)
+                .build();
+        messages.subscribe(Subscriber.of("load", byte[].class, message -> {
+            if (!message.id().sender().equals(self)) {
+                latencies.add(
+                        System.nanoTime() - ByteBuffer.wrap(message.payload()).getLong());
+            }
+            heard.increment();
+        }));
+    }
+
+    void start() {
+        discovery.channel().start();
+        var unused = discovery.register().thenRun(messages::start);
+    }
+
+    void publish() {
+        var unused = messages.publish(
+                "load", ByteBuffer.allocate(100).putLong(System.nanoTime()).array());
+    }
+
+    long members(Predicate<Member> which) {
+        return discovery.channel().members().stream().filter(which).count();
+    }
+
+    void leave() {
+        messages.close();
+        discovery.unregister().join();
+        discovery.leave().join();
+    }
+
+    @Override
+    public void close() {
+        leave();
+        timer.close();
+        access.end.run();
+    }
+
+    private final class Counted implements Registry {
+        @Override
+        public void put(String id, ProcessId process, String details, Duration lifetime) {
+            statements.increment();
+            access.registry.put(id, process, details, lifetime);
+        }
+
+        @Override
+        public void remove(String id) {
+            access.registry.remove(id);
+        }
+
+        @Override
+        public List<Entry> list() {
+            statements.increment();
+            return access.registry.list();
+        }
+    }
+}
