@@ -13,6 +13,9 @@ box-office:
 
 coordination:
   node-id: ${box}
+  websocket:
+    # Seats change colour in the browsers of all instances.
+    span-instances: true
   locks:
     # A buyer gives up after this time and is told that the seat is busy.
     wait-at-most: 15s

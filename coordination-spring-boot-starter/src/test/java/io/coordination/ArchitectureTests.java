@@ -55,6 +55,7 @@ class ArchitectureTests {
             io.coordination.redis.RedisMailbox
             io.coordination.redis.RedisRegistry
             io.coordination.spring.autoconfigure.CoordinationDiscoveryAutoConfiguration
+            io.coordination.spring.autoconfigure.CoordinationWebSocketAutoConfiguration
             io.coordination.spring.autoconfigure.JdbcOutboxAutoConfiguration
             io.coordination.jdbc.LockTable
             io.coordination.jdbc.JdbcStateStore
@@ -115,6 +116,7 @@ class ArchitectureTests {
             io.coordination.spring.event.StateChanged
             io.coordination.spring.message.JsonPayloadCodec
             io.coordination.spring.message.PlainPayloadCodec
+            io.coordination.spring.metrics.BrokerMeters
             io.coordination.spring.metrics.ElectionMeters
             io.coordination.spring.metrics.LockMeters
             io.coordination.spring.metrics.DefaultOperationObservationConvention
@@ -138,6 +140,8 @@ class ArchitectureTests {
             io.coordination.spring.surroundings.LayeredSurroundings
             io.coordination.spring.surroundings.LogKeys
             io.coordination.spring.surroundings.PropagatedContext
+            io.coordination.spring.websocket.SpanningBroker
+            io.coordination.spring.websocket.SpanningUserRegistry
             io.coordination.stomp.DirectLinks
             io.coordination.stomp.StompTransport
             """;

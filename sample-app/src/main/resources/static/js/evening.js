@@ -19,6 +19,20 @@ export function start(soon) {
   for (const [id, action] of Object.entries(ACTIONS)) {
     onPress(byId(id), () => act(action, soon));
   }
+  listen();
+}
+
+/** Colours a seat as soon as any instance has changed it. The next refresh makes up for a lost frame. */
+function listen() {
+  const client = new StompJs.Client({ brokerURL: new URL('stomp', location).href.replace(/^http/, 'ws') });
+  client.onConnect = () => client.subscribe('/topic/seats', ({ body }) => {
+    const { seatId, what } = JSON.parse(body);
+    const seat = seats.find(({ id }) => id === seatId);
+    if (seat) {
+      mark(byId(`seat-${seatId}`), { status: what === 'FREE_AGAIN' ? 'FREE' : what });
+    }
+  });
+  client.activate();
 }
 
 /** Draws the seats of this evening; the locked ones are marked. */

@@ -1,5 +1,6 @@
 package io.coordination.benchmarks;
 
+import io.coordination.benchmarks.browsers.BrowsersSuite;
 import io.coordination.benchmarks.clock.ClocksSuite;
 import io.coordination.benchmarks.footprint.Footprint;
 import io.coordination.benchmarks.messages.MessagesSuite;
@@ -62,6 +63,7 @@ public final class Benchmarks {
         all.put("stores", () -> new StoresSuite(rounds, iteration).run());
         all.put("messages", () -> new MessagesSuite(rounds, iteration).run());
         all.put("copies", () -> new CopiesSuite().run());
+        all.put("browsers", () -> new BrowsersSuite(rounds).run());
         all.put("states", () -> new StateSuite(comparison).run());
         all.put("failover", () -> new FailoverSuite(5 * rounds).run());
         return all;

@@ -1,5 +1,7 @@
 package io.coordination.sample;
 
+import java.io.IOException;
+import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

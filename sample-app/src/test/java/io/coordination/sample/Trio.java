@@ -31,7 +31,7 @@ public final class Trio implements ApplicationContextInitializer<ConfigurableApp
     private static final List<String> DATABASE =
             List.of("spring.datasource.url", "spring.datasource.username", "spring.data.redis.port");
 
-    static final Ports FREE = new Ports(ProcessHandle.current().pid());
+    public static final Ports FREE = new Ports(ProcessHandle.current().pid());
 
     private final Map<String, ConfigurableApplicationContext> instances = new TreeMap<>();
 

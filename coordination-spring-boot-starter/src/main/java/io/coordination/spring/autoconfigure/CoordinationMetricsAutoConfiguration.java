@@ -8,6 +8,7 @@ import io.coordination.election.InstanceCoordinator;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.peer.PeerLeaseStore;
+import io.coordination.spring.metrics.BrokerMeters;
 import io.coordination.spring.metrics.ElectionMeters;
 import io.coordination.spring.metrics.LockMeters;
 import io.coordination.spring.metrics.MessageGauges;
@@ -16,6 +17,7 @@ import io.coordination.spring.metrics.OperationGauges;
 import io.coordination.spring.metrics.OperationMeters;
 import io.coordination.spring.metrics.PeerMeters;
 import io.coordination.spring.metrics.StateMeters;
+import io.coordination.spring.websocket.SpanningBroker;
 import io.coordination.state.AtomicStateManager;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -83,6 +85,14 @@ public final class CoordinationMetricsAutoConfiguration {
             MeterRegistry registry = beans.getBean(MeterRegistry.class);
             bindLinksAndLocks(registry, otherMembers(properties), beans);
             bindOperationsAndStates(registry, beans);
+            // By name, as its class needs optional libraries
+            if (beans.containsBean(CoordinationWebSocketAutoConfiguration.BROKER)) {
+                SpanningBroker broker =
+                        beans.getBeanProvider(SpanningBroker.class).getIfAvailable();
+                if (broker != null) {
+                    BrokerMeters.bind(broker, registry);
+                }
+            }
             bindMessagesAndElections(registry, otherMembers(properties), beans);
         };
     }

@@ -33,6 +33,7 @@ import org.springframework.validation.Validator;
  * @param election Elections of leaders.
  * @param jdbc Use of a database.
  * @param redis Use of Redis.
+ * @param websocket Browsers of the application.
  */
 @ConfigurationProperties(prefix = "coordination", ignoreUnknownFields = false)
 public record CoordinationProperties(
@@ -44,8 +45,26 @@ public record CoordinationProperties(
         @NestedConfigurationProperty @DefaultValue MessageProperties messages,
         @NestedConfigurationProperty @DefaultValue ElectionProperties election,
         @DefaultValue Jdbc jdbc,
-        @DefaultValue Redis redis)
+        @DefaultValue Redis redis,
+        @DefaultValue Websocket websocket)
         implements Validator {
+
+    @ConstructorBinding
+    public CoordinationProperties {}
+
+    /** With a broker that stays in its instance. */
+    public CoordinationProperties(
+            @Nullable String nodeId,
+            @Nullable Store store,
+            Peers peers,
+            Locks locks,
+            OperationProperties operations,
+            MessageProperties messages,
+            ElectionProperties election,
+            Jdbc jdbc,
+            Redis redis) {
+        this(nodeId, store, peers, locks, operations, messages, election, jdbc, redis, new Websocket(false));
+    }
 
     /** Of one component: Spring looks for beans by their hash while it starts, and that of a large record takes long to link. */
     @Override
@@ -356,6 +375,13 @@ public record CoordinationProperties(
                     : "coordination:" + environment.getProperty("spring.application.name", "default");
         }
     }
+
+    /**
+     * The STOMP broker of the application.
+     *
+     * @param spanInstances Whether the simple broker of the application reaches the browsers of all instances.
+     */
+    public record Websocket(@DefaultValue("false") boolean spanInstances) {}
 
     /** When tables are created at start-up. A type of our own, as Spring Boot's is not there without JDBC. */
     public enum SchemaInitialization {

@@ -43,6 +43,7 @@ final class PropertiesPage {
                 "Operations\n\nWhat they mean: [operations-spring.md](operations-spring.md).");
         headings.put("coordination.messages", "Messages\n\nWhat they mean: [messages-spring.md](messages-spring.md).");
         headings.put("coordination.election", "Elections\n\nWhat they mean: [election.md](election.md).");
+        headings.put("coordination.websocket", "Browsers\n\nWhat it does: [browsers.md](browsers.md).");
         headings.put("management", "Actuator");
         return headings;
     }

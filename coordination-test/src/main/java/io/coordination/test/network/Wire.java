@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntSupplier;
 
 /**
  * What lies between a process and another one that it dials: a port of its own that passes everything on, unless it is cut or silent.
@@ -19,7 +20,7 @@ public final class Wire implements AutoCloseable {
     private static final int BUFFER = 4_096;
 
     private final ServerSocket server;
-    private final int target;
+    private final IntSupplier target;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Set<Socket> sockets = new HashSet<>();
@@ -34,6 +35,11 @@ public final class Wire implements AutoCloseable {
      * @param target where on this machine it passes things on to
      */
     public Wire(int port, int target) {
+        this(port, () -> target);
+    }
+
+    /** A wire that asks for the port of each connection, as a load balancer does. */
+    public Wire(int port, IntSupplier target) {
         this.target = target;
         try {
             server = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
@@ -119,7 +125,7 @@ public final class Wire implements AutoCloseable {
             return;
         }
         try {
-            Socket acceptor = new Socket(InetAddress.getLoopbackAddress(), target);
+            Socket acceptor = new Socket(InetAddress.getLoopbackAddress(), target.getAsInt());
             if (add(acceptor)) {
                 start("there", () -> pass(dialer, acceptor, true));
                 pass(acceptor, dialer, false);

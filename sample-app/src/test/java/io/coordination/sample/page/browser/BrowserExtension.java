@@ -45,7 +45,7 @@ final class BrowserExtension implements TestInstancePreConstructCallback, AfterE
         return Page.open(chromium().driver(), "http://127.0.0.1:" + port + "/");
     }
 
-    private static synchronized Chromium chromium() {
+    static synchronized Chromium chromium() {
         if (chromium == null) {
             Chromium started = Chromium.start();
             Runtime.getRuntime().addShutdownHook(new Thread(started::close));

@@ -3,9 +3,11 @@ package io.coordination.sample.page.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.sample.Trio;
+import io.coordination.spring.websocket.SpanningBroker;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.messaging.simp.SimpMessagingTemplate;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
 @BrowserTest
@@ -42,6 +44,22 @@ class NewsOnThePageTests {
         // Whoever listens to the page would be told again of a line that is drawn anew
         page.soon().untilAsserted(() -> assertThat(lines(page)).last().isEqualTo("F4 sold at box-c, latest"));
         assertThat(page.text("#news [data-seen]")).startsWith("F3");
+    }
+
+    @Test
+    void aSeatThatAnotherInstanceSellsChangesColourWithoutARequest(Page page) {
+        SpanningBroker broker = trio.instance("box-b").getBean(SpanningBroker.class);
+        long before = broker.counts().sent();
+        page.script("window.fetch = () => new Promise(() => {})");
+        page.soon().until(() -> {
+            trio.instance("box-b").getBean(SimpMessagingTemplate.class).convertAndSend("/topic/seats", "{}");
+            return broker.counts().sent() > before;
+        });
+
+        buy("box-b", 64, "NONE");
+
+        String sold = "#seat-" + new BoxOfficeApi(http).seatOfTheEvening(64) + "[data-status=SOLD]";
+        page.soon().untilAsserted(() -> assertThat(page.count(sold)).isEqualTo(1));
     }
 
     private void buy(String box, int place, String trouble) {

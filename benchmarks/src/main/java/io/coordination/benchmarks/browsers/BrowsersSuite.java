@@ -1,0 +1,123 @@
+package io.coordination.benchmarks.browsers;
+
+import io.coordination.benchmarks.loopback.Patience;
+import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.Heap;
+import io.coordination.benchmarks.report.Latencies;
+import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.Spread;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import org.springframework.messaging.MessageChannel;
+import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
+import org.springframework.messaging.simp.SimpMessageType;
+import org.springframework.messaging.support.MessageBuilder;
+
+/** The same browsers on one instance, and spread over several. */
+public final class BrowsersSuite {
+    private static final int BROWSERS = 3_000;
+    private static final int MANY = 10_000;
+    private static final int FRAMES = 60_000;
+    private static final int WINDOW = 6_000;
+    private static final int SINGLE_MESSAGES = 30;
+
+    private record Result(Spread perSecond, Spread millis) {}
+
+    private final int rounds;
+
+    public BrowsersSuite(int rounds) {
+        this.rounds = rounds;
+    }
+
+    public Page run() throws Exception {
+        Page page = new Page("Browsers on every instance");
+        page.paragraph(
+                "3,000 WebSocket clients and all instances are in one JVM. Each client subscribes to one destination. The instances send messages of 100 bytes in turn. One instance is Spring's simple broker alone. The latency is from one message, with no other under way, to each of its clients.");
+        Result unused = measure(3, 30);
+        Goals goals = new Goals();
+        List<List<String>> rows = new ArrayList<>();
+        for (int destinations : List.of(1, 30, BROWSERS)) {
+            Result one = measure(1, destinations);
+            Result three = measure(3, destinations);
+            rows.addAll(List.of(
+                    row(1, destinations, one),
+                    row(3, destinations, three),
+                    row(6, destinations, measure(6, destinations))));
+            goals.atLeast(
+                    "frames of three instances by those of one, destinations: " + destinations,
+                    0.5,
+                    Spread.of(List.of(three.perSecond.median() / one.perSecond.median())));
+            goals.atMost(
+                    "ms more at the median, destinations: " + destinations,
+                    5,
+                    Spread.of(List.of(three.millis.median() - one.millis.median())));
+        }
+        page.table(
+                "Instances and destinations",
+                List.of("instances", "destinations", "frames a second", "median, ms"),
+                rows);
+        page.table(
+                "Heap for each of 10,000 sessions with a destination of its own, without sockets",
+                List.of("", "bytes", "after they have left"),
+                List.of(weigh(1), weigh(3)));
+        goals.addTo(page);
+        return page;
+    }
+
+    private static List<String> row(int instances, int destinations, Result result) {
+        return List.of("" + instances, "" + destinations, result.perSecond.inWords(), result.millis.inWords());
+    }
+
+    private Result measure(int instances, int destinations) throws Exception {
+        try (Brokers brokers = new Brokers(instances);
+                Browsers browsers = new Browsers(brokers, BROWSERS, destinations)) {
+            TimeUnit.SECONDS.sleep(3);
+            List<Double> perSecond = new ArrayList<>();
+            List<Double> millis = new ArrayList<>();
+            for (int round = 0; round < rounds; round++) {
+                long start = System.nanoTime();
+                send(brokers, browsers, destinations, FRAMES / (BROWSERS / destinations), WINDOW);
+                perSecond.add(FRAMES * 1e9 / (System.nanoTime() - start));
+                browsers.latencies = new Latencies();
+                send(brokers, browsers, destinations, SINGLE_MESSAGES, 0);
+                millis.add(Latencies.micros(List.of(browsers.latencies), 0.5) / 1_000);
+            }
+            return new Result(Spread.of(perSecond), Spread.of(millis));
+        }
+    }
+
+    private static void send(Brokers brokers, Browsers browsers, int destinations, int messages, int window)
+            throws InterruptedException {
+        SplittableRandom random = new SplittableRandom(1);
+        long before = browsers.frames.sum();
+        for (int i = 1; i <= messages; i++) {
+            brokers.send(i, random.nextInt(destinations));
+            long least = before + (long) i * (BROWSERS / destinations) - (i == messages ? 0 : window);
+            Patience.until(() -> browsers.frames.sum() >= least, "the frames have come");
+        }
+    }
+
+    private static List<String> weigh(int instances) throws Exception {
+        try (Brokers brokers = new Brokers(instances)) {
+            TimeUnit.SECONDS.sleep(3);
+            MessageChannel inbound = brokers.all.get(0).getBean("clientInboundChannel", MessageChannel.class);
+            long before = Heap.used();
+            List<String> row = new ArrayList<>(
+                    List.of(instances == 1 ? "one instance" : "one of three instances, and its copies in the others"));
+            for (SimpMessageType type : List.of(SimpMessageType.SUBSCRIBE, SimpMessageType.DISCONNECT)) {
+                for (int i = 0; i < MANY; i++) {
+                    SimpMessageHeaderAccessor headers = SimpMessageHeaderAccessor.create(type);
+                    headers.setSessionId("session-" + i);
+                    headers.setSubscriptionId("0");
+                    headers.setDestination("/topic/" + i);
+                    inbound.send(MessageBuilder.createMessage(new byte[0], headers.getMessageHeaders()));
+                }
+                TimeUnit.SECONDS.sleep(2);
+                row.add(Spread.number((double) Heap.grownSince(before, brokers) / MANY));
+            }
+            return row;
+        }
+    }
+}

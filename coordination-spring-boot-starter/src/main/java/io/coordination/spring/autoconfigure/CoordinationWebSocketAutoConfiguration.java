@@ -1,0 +1,80 @@
+package io.coordination.spring.autoconfigure;
+
+import io.coordination.channel.Channel;
+import io.coordination.spring.websocket.SpanningBroker;
+import io.coordination.spring.websocket.SpanningUserRegistry;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.context.event.SmartApplicationListener;
+import org.springframework.messaging.simp.broker.AbstractBrokerMessageHandler;
+import org.springframework.messaging.simp.broker.SimpleBrokerMessageHandler;
+import org.springframework.messaging.simp.user.SimpUserRegistry;
+import org.springframework.web.socket.messaging.AbstractSubProtocolEvent;
+
+/** The simple broker of the application on all instances, with {@code coordination.websocket.span-instances}. */
+@AutoConfiguration(after = CoordinationAutoConfiguration.class)
+@ConditionalOnClass({SimpleBrokerMessageHandler.class, AbstractSubProtocolEvent.class})
+@ConditionalOnProperty(CoordinationWebSocketAutoConfiguration.PROPERTY)
+@ConditionalOnBean(SimpUserRegistry.class)
+public final class CoordinationWebSocketAutoConfiguration {
+    static final String PROPERTY = "coordination.websocket.span-instances";
+    static final String BROKER = "coordinationSpanningBroker";
+    private static final String USERS = "userRegistry";
+
+    @Bean
+    static BeanPostProcessor coordinationSpanningUsers() {
+        return new BeanPostProcessor() {
+            @Override
+            public Object postProcessAfterInitialization(Object bean, String name) {
+                return name.equals(USERS)
+                                && bean instanceof SimpUserRegistry users
+                                && bean instanceof SmartApplicationListener events
+                        ? new SpanningUserRegistry(users, events)
+                        : bean;
+            }
+        };
+    }
+
+    @Bean(BROKER)
+    @Lazy(false)
+    @Nullable
+    SpanningBroker coordinationSpanningBroker(
+            List<AbstractBrokerMessageHandler> brokers,
+            @Qualifier(USERS) SimpUserRegistry users,
+            ObjectProvider<Channel> channels,
+            OwnProcess own) {
+        if (brokers.size() != 1 || !(brokers.get(0) instanceof SimpleBrokerMessageHandler simple)) {
+            throw new InvalidConfigurationPropertyValueException(
+                    PROPERTY,
+                    true,
+                    "The application relays to an external broker, which reaches all instances already. Leave the property out, or replace enableStompBrokerRelay by enableSimpleBroker.");
+        }
+        if (!(users instanceof SpanningUserRegistry spanning)) {
+            throw new InvalidConfigurationPropertyValueException(
+                    PROPERTY,
+                    true,
+                    "The bean userRegistry cannot be shared with other instances. Use Spring's own, and let no BeanPostProcessor depend on it.");
+        }
+        Channel channel = channels.getIfUnique();
+        if (channel == null) {
+            LoggerFactory.getLogger("io.coordination.websocket")
+                    .warn(
+                            "Frames reach only the browsers of this instance, as it has no links. Set coordination.store=jdbc or redis, or list coordination.peers.members.");
+            return null;
+        }
+        SpanningBroker broker = new SpanningBroker(simple, spanning, channel);
+        broker.start(own.time(), own.scheduler());
+        return broker;
+    }
+}

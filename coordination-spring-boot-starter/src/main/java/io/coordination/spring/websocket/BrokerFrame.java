@@ -1,0 +1,79 @@
+package io.coordination.spring.websocket;
+
+import io.coordination.channel.MalformedMessageException;
+import io.coordination.channel.WireReader;
+import io.coordination.channel.WireWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.springframework.messaging.Message;
+import org.springframework.messaging.MessageHeaders;
+import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
+import org.springframework.messaging.simp.SimpMessageType;
+import org.springframework.messaging.support.MessageBuilder;
+import org.springframework.util.MimeType;
+
+/** A message for the simple broker as bytes: its payload, the headers that browsers see, and plain values that selectors may read. */
+final class BrokerFrame extends WireReader {
+    static final int LONGEST = 1 << 20;
+
+    private static final int NATIVE = 0;
+    private static final int TEXT = 1;
+    private static final int INTEGER = 2;
+    private static final int DECIMAL = 3;
+    private static final int BOOLEAN = 4;
+
+    private BrokerFrame(byte[] bytes) {
+        super(bytes);
+    }
+
+    /** Throws {@link IllegalArgumentException} if the message is too long. */
+    static byte[] write(byte[] payload, MessageHeaders headers) {
+        WireWriter to = new WireWriter(LONGEST);
+        to.bytes(payload);
+        headers.forEach((name, value) -> {
+            if (name.equals(SimpMessageHeaderAccessor.NATIVE_HEADERS) && value instanceof Map<?, ?> all) {
+                all.forEach((key, values) -> ((List<?>) values).forEach(each -> write(to, NATIVE, key, each)));
+            } else if (value instanceof String || value instanceof MimeType) {
+                write(to, TEXT, name, value);
+            } else if (value instanceof Integer || value instanceof Long) {
+                write(to, INTEGER, name, value);
+            } else if (value instanceof Double || value instanceof Float) {
+                write(to, DECIMAL, name, value);
+            } else if (value instanceof Boolean) {
+                write(to, BOOLEAN, name, value);
+            }
+        });
+        return to.toBytes();
+    }
+
+    private static void write(WireWriter to, int kind, Object name, Object value) {
+        if (kind == NATIVE || !name.equals(MessageHeaders.TIMESTAMP)) {
+            to.octet(kind);
+            to.bytes(name.toString().getBytes(StandardCharsets.UTF_8));
+            to.bytes(String.valueOf(value).getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** The result is always a MESSAGE, whatever the headers say. */
+    static Message<byte[]> read(byte[] bytes) throws MalformedMessageException {
+        BrokerFrame from = new BrokerFrame(bytes);
+        byte[] payload = from.bytes(LONGEST);
+        SimpMessageHeaderAccessor headers = SimpMessageHeaderAccessor.create();
+        while (from.hasMore()) {
+            int kind = from.choice(BOOLEAN);
+            String name = from.text(LONGEST);
+            String value = from.text(LONGEST);
+            switch (kind) {
+                case NATIVE -> headers.addNativeHeader(name, value);
+                case INTEGER -> headers.setHeader(name, Long.valueOf(value));
+                case DECIMAL -> headers.setHeader(name, Double.valueOf(value));
+                case BOOLEAN -> headers.setHeader(name, Boolean.valueOf(value));
+                default ->
+                    headers.setHeader(name, name.equals(MessageHeaders.CONTENT_TYPE) ? MimeType.valueOf(value) : value);
+            }
+        }
+        headers.setHeader(SimpMessageHeaderAccessor.MESSAGE_TYPE_HEADER, SimpMessageType.MESSAGE);
+        return MessageBuilder.createMessage(payload, headers.getMessageHeaders());
+    }
+}

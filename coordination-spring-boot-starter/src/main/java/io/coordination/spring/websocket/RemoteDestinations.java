@@ -1,0 +1,55 @@
+package io.coordination.spring.websocket;
+
+import io.coordination.ProcessId;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.springframework.util.PathMatcher;
+
+/** The destinations and patterns to which browsers of other instances have subscribed. One thread writes, any reads. */
+final class RemoteDestinations {
+    private final PathMatcher matcher;
+    private final Map<String, List<ProcessId>> exact = new ConcurrentHashMap<>();
+    private final Map<String, List<ProcessId>> patterns = new ConcurrentHashMap<>();
+
+    RemoteDestinations(PathMatcher matcher) {
+        this.matcher = matcher;
+    }
+
+    void add(ProcessId process, String destination) {
+        (matcher.isPattern(destination) ? patterns : exact)
+                .merge(destination, List.of(process), RemoteDestinations::both);
+    }
+
+    void remove(ProcessId process, String destination) {
+        (matcher.isPattern(destination) ? patterns : exact).computeIfPresent(destination, (same, all) -> {
+            List<ProcessId> left =
+                    all.stream().filter(each -> !each.equals(process)).toList();
+            return left.isEmpty() ? null : left;
+        });
+    }
+
+    List<ProcessId> subscribersOf(String destination) {
+        List<ProcessId> found = exact.getOrDefault(destination, List.of());
+        for (var pattern : patterns.entrySet()) {
+            if (!found.containsAll(pattern.getValue()) && matches(pattern.getKey(), destination)) {
+                found = both(found, pattern.getValue());
+            }
+        }
+        return found;
+    }
+
+    private boolean matches(String pattern, String destination) {
+        try {
+            return matcher.match(pattern, destination);
+        } catch (IllegalArgumentException noPattern) {
+            // A browser has chosen it, and must not stop the frames of others
+            return false;
+        }
+    }
+
+    private static List<ProcessId> both(List<ProcessId> some, List<ProcessId> more) {
+        return Stream.concat(some.stream(), more.stream()).distinct().toList();
+    }
+}

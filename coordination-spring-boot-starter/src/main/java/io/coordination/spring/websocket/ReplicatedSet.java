@@ -1,0 +1,196 @@
+package io.coordination.spring.websocket;
+
+import io.coordination.ProcessId;
+import io.coordination.channel.Body;
+import io.coordination.channel.MalformedMessageException;
+import io.coordination.channel.WireReader;
+import io.coordination.channel.WireWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Keeps a copy of this process's facts at each other process, over a channel that may lose messages. Changes go in numbered batches. A
+ * receiver that misses one asks for all facts again. Pure; not safe for several threads.
+ */
+final class ReplicatedSet {
+    /** Of all words of a fact. */
+    static final int LONGEST_FACT = 4_096;
+
+    static final int MOST_FACTS = 500_000;
+    private static final int MOST_WORDS = 4;
+    private static final int BATCH_BYTES = 32 << 10;
+
+    /** In place of the number of a batch: asks for all facts. */
+    private static final long AGAIN = -1;
+
+    interface Outlet {
+        /** Returns false if there is no room now. */
+        boolean send(ProcessId to, Body body);
+
+        void added(ProcessId owner, List<String> fact);
+
+        void removed(ProcessId owner, List<String> fact);
+    }
+
+    private static final class Other {
+        /** Own facts of which it has the opposite. */
+        final Set<List<String>> unsent = new LinkedHashSet<>();
+
+        final Set<List<String>> facts = new HashSet<>();
+        long nextOut;
+        long nextIn;
+        boolean hasAsked;
+
+        /** Whether the next batch replaces all earlier ones. */
+        boolean beginsAgain;
+
+        Other(long first) {
+            nextOut = first;
+        }
+    }
+
+    private final Outlet outlet;
+    private final Set<List<String>> own = new LinkedHashSet<>();
+    private final Map<ProcessId, Other> others = new LinkedHashMap<>();
+
+    /** Numbers never repeat, also for a process that was gone and comes back. */
+    private long batches;
+
+    ReplicatedSet(Outlet outlet) {
+        this.outlet = outlet;
+    }
+
+    /** Returns false if the fact is too long, or there are too many. To be followed by {@link #flush}. */
+    boolean add(List<String> fact) {
+        boolean fits = own.size() < MOST_FACTS
+                && fact.stream().mapToInt(String::length).sum() <= LONGEST_FACT;
+        if (fits && own.add(fact)) {
+            toggle(fact);
+        }
+        return fits;
+    }
+
+    void remove(List<String> fact) {
+        if (own.remove(fact)) {
+            toggle(fact);
+        }
+    }
+
+    /** A change and its opposite cancel out, which bounds what waits for a slow process. */
+    private void toggle(List<String> fact) {
+        for (Other other : others.values()) {
+            if (!other.unsent.remove(fact)) {
+                other.unsent.add(fact);
+            }
+        }
+    }
+
+    void linked(ProcessId process) {
+        beginAgain(others.computeIfAbsent(process, key -> new Other(batches + 1)));
+    }
+
+    void gone(ProcessId process) {
+        Other other = others.remove(process);
+        if (other != null) {
+            other.facts.forEach(fact -> outlet.removed(process, fact));
+        }
+    }
+
+    private void beginAgain(Other other) {
+        other.beginsAgain = true;
+        other.unsent.clear();
+        other.unsent.addAll(own);
+    }
+
+    void flush() {
+        others.forEach((process, other) -> {
+            boolean hasRoom = true;
+            while (hasRoom && (!other.unsent.isEmpty() || other.beginsAgain)) {
+                hasRoom = send(process, other);
+            }
+        });
+    }
+
+    /** Sends a batch also if nothing has changed, so that the loss of the last one shows. */
+    void beat() {
+        others.forEach((process, other) -> {
+            other.hasAsked = false;
+            boolean unused = send(process, other);
+        });
+        flush();
+    }
+
+    private boolean send(ProcessId process, Other other) {
+        WireWriter to = new WireWriter();
+        to.signed(other.nextOut);
+        to.octet(other.beginsAgain ? 1 : 0);
+        List<List<String>> batch = new ArrayList<>();
+        for (List<String> fact : other.unsent) {
+            if (to.length() > BATCH_BYTES) {
+                break;
+            }
+            batch.add(fact);
+            to.octet(own.contains(fact) ? 1 : 0);
+            to.octet(fact.size());
+            fact.forEach(word -> to.bytes(word.getBytes(StandardCharsets.UTF_8)));
+        }
+        boolean isTaken = outlet.send(process, to.body());
+        if (isTaken) {
+            batches = Math.max(batches, ++other.nextOut);
+            other.beginsAgain = false;
+            batch.forEach(other.unsent::remove);
+        }
+        return isTaken;
+    }
+
+    void received(ProcessId from, Body body) throws MalformedMessageException {
+        Other other = others.get(from);
+        if (other == null) {
+            return;
+        }
+        WireReader batch = new WireReader(body) {};
+        long number = batch.signed();
+        if (number == AGAIN) {
+            beginAgain(other);
+            return;
+        }
+        boolean replaces = batch.choice(1) == 1;
+        if (replaces || number == other.nextIn) {
+            // Facts that come again are not removed in between, so that no frame misses them
+            Set<List<String>> removed = replaces ? new HashSet<>(other.facts) : new HashSet<>();
+            read(from, other, batch, removed);
+            removed.stream().filter(other.facts::remove).forEach(fact -> outlet.removed(from, fact));
+            other.nextIn = number + 1;
+        } else {
+            other.nextIn = 0;
+            if (!other.hasAsked) {
+                WireWriter request = new WireWriter();
+                request.signed(AGAIN);
+                other.hasAsked = outlet.send(from, request.body());
+            }
+        }
+    }
+
+    private void read(ProcessId from, Other other, WireReader batch, Set<List<String>> removed)
+            throws MalformedMessageException {
+        while (batch.hasMore()) {
+            boolean isAdded = batch.choice(1) == 1;
+            String[] words = new String[batch.choice(MOST_WORDS)];
+            for (int i = 0; i < words.length; i++) {
+                words[i] = batch.text(LONGEST_FACT);
+            }
+            List<String> fact = List.of(words);
+            if (!isAdded) {
+                removed.add(fact);
+            } else if (!removed.remove(fact) && other.facts.add(fact)) {
+                outlet.added(from, fact);
+            }
+        }
+    }
+}

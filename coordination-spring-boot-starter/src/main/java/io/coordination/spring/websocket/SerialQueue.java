@@ -1,0 +1,48 @@
+package io.coordination.spring.websocket;
+
+import io.coordination.ProcessId;
+import io.coordination.channel.Body;
+import io.coordination.channel.Channel;
+import io.coordination.channel.MalformedMessageException;
+import io.coordination.runtime.Workers;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs tasks one after another on a thread of its own, and bounds the bytes of messages that wait for it. */
+final class SerialQueue {
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.websocket");
+    private static final int MOST_BYTES = 16 << 20;
+    private static final int OVERHEAD = 128;
+
+    private final Executor thread;
+    private final Semaphore room = new Semaphore(MOST_BYTES);
+
+    SerialQueue(String name) {
+        thread = Workers.atMost(1, Integer.MAX_VALUE, name);
+    }
+
+    void execute(Runnable task) {
+        thread.execute(task);
+    }
+
+    /** Returns false if there is no room, and the message is dropped. */
+    boolean offer(ProcessId from, Body body, Channel.Receiver receiver) {
+        if (!room.tryAcquire(body.length() + OVERHEAD)) {
+            return false;
+        }
+        // A part of an array would keep all of it
+        Body own = Body.of(body.bytes());
+        thread.execute(() -> {
+            try {
+                receiver.received(from, own);
+            } catch (MalformedMessageException | RuntimeException failure) {
+                log.warn("A message of {} for the broker is dropped.", from, failure);
+            } finally {
+                room.release(own.length() + OVERHEAD);
+            }
+        });
+        return true;
+    }
+}

@@ -1,0 +1,88 @@
+package io.coordination.spring.websocket;
+
+import io.coordination.ProcessId;
+import io.coordination.channel.Channel;
+import io.coordination.time.Scheduler;
+import io.coordination.time.TimeSource;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.messaging.Message;
+import org.springframework.messaging.MessageChannel;
+import org.springframework.messaging.MessageHandler;
+import org.springframework.messaging.MessageHeaders;
+import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
+import org.springframework.messaging.simp.SimpMessageType;
+import org.springframework.messaging.simp.broker.DefaultSubscriptionRegistry;
+import org.springframework.messaging.simp.broker.SimpleBrokerMessageHandler;
+import org.springframework.messaging.support.ExecutorChannelInterceptor;
+import org.springframework.messaging.support.InterceptableChannel;
+import org.springframework.util.AntPathMatcher;
+
+/**
+ * Watches what the simple broker has handled, after all checks of the application, and repeats its messages at the instances that have
+ * subscribers. Safe for any thread.
+ */
+public final class SpanningBroker implements ExecutorChannelInterceptor {
+    private final SimpleBrokerMessageHandler broker;
+    private final Subscriptions subscriptions;
+    private final FrameForwarder frames;
+
+    /** Counts since the start: frames for other instances, and subscriptions that these were not told of. */
+    public record Counts(long sent, long received, long dropped, long refusedSubscriptions) {}
+
+    /** Does nothing before {@link #start}. */
+    public SpanningBroker(SimpleBrokerMessageHandler broker, SpanningUserRegistry users, Channel channel) {
+        this.broker = broker;
+        this.subscriptions = new Subscriptions(
+                channel,
+                users,
+                broker.getSubscriptionRegistry() instanceof DefaultSubscriptionRegistry registry
+                        ? registry.getPathMatcher()
+                        : new AntPathMatcher());
+        this.frames = new FrameForwarder(channel, broker);
+    }
+
+    /** To be called before the channel starts. */
+    public void start(TimeSource time, Scheduler scheduler) {
+        subscriptions.start(time, scheduler);
+        frames.start();
+        ((InterceptableChannel) broker.getClientInboundChannel()).addInterceptor(this);
+        ((InterceptableChannel) broker.getBrokerChannel()).addInterceptor(this);
+    }
+
+    /** {@return the counts since the start} */
+    public Counts counts() {
+        return new Counts(frames.sent.sum(), frames.received.sum(), frames.dropped.sum(), subscriptions.refused.sum());
+    }
+
+    @Override
+    public void afterMessageHandled(
+            Message<?> message, MessageChannel channel, MessageHandler handler, @Nullable Exception failure) {
+        MessageHeaders headers = message.getHeaders();
+        String destination = SimpMessageHeaderAccessor.getDestination(headers);
+        if (handler != broker || failure != null || destination != null && !isForBroker(destination)) {
+            return;
+        }
+        SimpMessageType type = SimpMessageHeaderAccessor.getMessageType(headers);
+        String session = SimpMessageHeaderAccessor.getSessionId(headers);
+        String id = SimpMessageHeaderAccessor.getSubscriptionId(headers);
+        if (type == SimpMessageType.MESSAGE && destination != null && message.getPayload() instanceof byte[] payload) {
+            List<ProcessId> to = subscriptions.remote.subscribersOf(destination);
+            if (!to.isEmpty()) {
+                frames.forward(to, payload, headers);
+            }
+        } else if (type == SimpMessageType.SUBSCRIBE && session != null && id != null && destination != null) {
+            subscriptions.subscribed(session, id, destination);
+        } else if (type == SimpMessageType.UNSUBSCRIBE && session != null && id != null) {
+            subscriptions.unsubscribed(session, id);
+        } else if (type == SimpMessageType.DISCONNECT && session != null) {
+            subscriptions.disconnected(session);
+        }
+    }
+
+    private boolean isForBroker(String destination) {
+        Collection<String> prefixes = broker.getDestinationPrefixes();
+        return prefixes.isEmpty() || prefixes.stream().anyMatch(destination::startsWith);
+    }
+}

@@ -1,0 +1,124 @@
+package io.coordination.spring.websocket;
+
+import io.coordination.ProcessId;
+import java.security.Principal;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.event.SmartApplicationListener;
+import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
+import org.springframework.messaging.simp.user.DestinationUserNameProvider;
+import org.springframework.messaging.simp.user.SimpSession;
+import org.springframework.messaging.simp.user.SimpSubscription;
+import org.springframework.messaging.simp.user.SimpSubscriptionMatcher;
+import org.springframework.messaging.simp.user.SimpUser;
+import org.springframework.messaging.simp.user.SimpUserRegistry;
+import org.springframework.web.socket.messaging.AbstractSubProtocolEvent;
+
+/** The users of this instance and of all others. Takes the place of the application's registry. Safe for any thread. */
+public final class SpanningUserRegistry implements SimpUserRegistry, SmartApplicationListener {
+    private record Fact(ProcessId owner, List<String> words) {}
+
+    private final SimpUserRegistry local;
+    private final SmartApplicationListener localEvents;
+    private final Map<String, Set<Fact>> remote = new ConcurrentHashMap<>();
+
+    /** Is told the name of the user and the id of a session here that has changed. */
+    volatile BiConsumer<String, String> onChange = (user, session) -> {};
+
+    /** Both are the registry of this instance. */
+    public SpanningUserRegistry(SimpUserRegistry local, SmartApplicationListener localEvents) {
+        this.local = local;
+        this.localEvents = localEvents;
+    }
+
+    @Override
+    public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
+        return localEvents.supportsEventType(type);
+    }
+
+    @Override
+    public int getOrder() {
+        return localEvents.getOrder();
+    }
+
+    @Override
+    public void onApplicationEvent(ApplicationEvent event) {
+        localEvents.onApplicationEvent(event);
+        if (event instanceof AbstractSubProtocolEvent ofSession) {
+            Principal user = ofSession.getUser();
+            String session = SimpMessageHeaderAccessor.getSessionId(
+                    ofSession.getMessage().getHeaders());
+            if (user != null && session != null) {
+                onChange.accept(
+                        user instanceof DestinationUserNameProvider named
+                                ? named.getDestinationUserName()
+                                : user.getName(),
+                        session);
+            }
+        }
+    }
+
+    /** The facts from which others make a {@link SpanningUser}; none if the session has ended. */
+    Set<List<String>> factsOf(String name, String id) {
+        SimpUser user = local.getUser(name);
+        SimpSession session = user == null ? null : user.getSession(id);
+        return session == null
+                ? Set.of()
+                : Stream.concat(
+                                Stream.of(List.of(name, id)),
+                                session.getSubscriptions().stream()
+                                        .map(each -> List.of(name, id, each.getId(), each.getDestination())))
+                        .collect(Collectors.toUnmodifiableSet());
+    }
+
+    void add(ProcessId owner, List<String> fact) {
+        remote.computeIfAbsent(fact.get(0), name -> ConcurrentHashMap.newKeySet(2))
+                .add(new Fact(owner, fact));
+    }
+
+    void remove(ProcessId owner, List<String> fact) {
+        remote.computeIfPresent(
+                fact.get(0), (name, facts) -> facts.remove(new Fact(owner, fact)) && facts.isEmpty() ? null : facts);
+    }
+
+    @Override
+    public @Nullable SimpUser getUser(String name) {
+        Set<Fact> facts = remote.get(name);
+        return facts == null
+                ? local.getUser(name)
+                : new SpanningUser(name, local.getUser(name), facts.stream().map(Fact::words));
+    }
+
+    @Override
+    public Set<SimpUser> getUsers() {
+        return Stream.concat(remote.keySet().stream(), local.getUsers().stream().map(SimpUser::getName))
+                .map(this::getUser)
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public int getUserCount() {
+        return local.getUserCount()
+                + (int) remote.keySet().stream()
+                        .filter(name -> local.getUser(name) == null)
+                        .count();
+    }
+
+    @Override
+    public Set<SimpSubscription> findSubscriptions(SimpSubscriptionMatcher matcher) {
+        return getUsers().stream()
+                .flatMap(user -> user.getSessions().stream())
+                .flatMap(session -> session.getSubscriptions().stream())
+                .filter(matcher::match)
+                .collect(Collectors.toSet());
+    }
+}

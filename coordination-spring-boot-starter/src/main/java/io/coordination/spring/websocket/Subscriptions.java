@@ -1,0 +1,164 @@
+package io.coordination.spring.websocket;
+
+import io.coordination.ProcessId;
+import io.coordination.channel.Body;
+import io.coordination.channel.Channel;
+import io.coordination.channel.Destination;
+import io.coordination.channel.Lane;
+import io.coordination.channel.MemberChange;
+import io.coordination.channel.MemberState;
+import io.coordination.time.Alarm;
+import io.coordination.time.Scheduler;
+import io.coordination.time.TimeSource;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
+import org.springframework.util.PathMatcher;
+
+/** Tells other instances of the destinations and users here, and learns theirs. A fact of one word is a destination. */
+final class Subscriptions implements ReplicatedSet.Outlet {
+    private static final Destination DESTINATION = new Destination("browser-subscriptions");
+    private static final long BEAT = Duration.ofSeconds(2).toNanos();
+
+    final RemoteDestinations remote;
+    final LongAdder refused = new LongAdder();
+    private final Channel channel;
+    private final SpanningUserRegistry users;
+    private final SerialQueue queue = new SerialQueue("coordination-subscriptions");
+
+    // In the queue
+    private final ReplicatedSet facts = new ReplicatedSet(this);
+    private final Map<String, Map<String, String>> destinationsBySession = new HashMap<>();
+    private final Map<String, Integer> subscribers = new HashMap<>();
+    private final Map<String, Set<List<String>>> factsBySession = new HashMap<>();
+    private boolean willFlush;
+
+    Subscriptions(Channel channel, SpanningUserRegistry users, PathMatcher matcher) {
+        this.channel = channel;
+        this.users = users;
+        this.remote = new RemoteDestinations(matcher);
+    }
+
+    /** Runs until the scheduler is closed. */
+    void start(TimeSource time, Scheduler scheduler) {
+        users.onChange = (user, session) -> change(() -> update(user, session));
+        // A dropped batch is asked for again
+        channel.receive(
+                DESTINATION,
+                (from, body) -> queue.offer(from, body, (sender, batch) -> {
+                    facts.received(sender, batch);
+                    facts.flush();
+                }));
+        Channel.Subscription unused = channel.watch(member -> change(() -> update(member)));
+        new Alarm(scheduler, () -> {
+                    queue.execute(facts::beat);
+                    return time.nanos() + BEAT;
+                })
+                .ringNoLaterThan(time.nanos() + BEAT);
+    }
+
+    void subscribed(String session, String id, String destination) {
+        change(() -> {
+            if (destinationsBySession
+                                    .computeIfAbsent(session, key -> new HashMap<>(4))
+                                    .putIfAbsent(id, destination)
+                            == null
+                    && subscribers.merge(destination, 1, Integer::sum) == 1) {
+                add(List.of(destination));
+            }
+        });
+    }
+
+    void unsubscribed(String session, String id) {
+        change(() -> {
+            Map<String, String> destinations = destinationsBySession.get(session);
+            String destination = destinations == null ? null : destinations.remove(id);
+            if (destination != null) {
+                release(destination);
+            }
+        });
+    }
+
+    void disconnected(String session) {
+        change(() -> {
+            Map<String, String> destinations = destinationsBySession.remove(session);
+            if (destinations != null) {
+                destinations.values().forEach(this::release);
+            }
+        });
+    }
+
+    private void release(String destination) {
+        if (subscribers.computeIfPresent(destination, (same, count) -> count == 1 ? null : count - 1) == null) {
+            facts.remove(List.of(destination));
+        }
+    }
+
+    private void add(List<String> fact) {
+        if (!facts.add(fact)) {
+            refused.increment();
+        }
+    }
+
+    private void update(String user, String session) {
+        Set<List<String>> now = users.factsOf(user, session);
+        Set<List<String>> before = Objects.requireNonNullElse(
+                now.isEmpty() ? factsBySession.remove(session) : factsBySession.put(session, now), Set.of());
+        before.stream().filter(fact -> !now.contains(fact)).forEach(facts::remove);
+        now.stream().filter(fact -> !before.contains(fact)).forEach(this::add);
+    }
+
+    private void update(MemberChange change) {
+        ProcessId before = change.before().process();
+        if (before != null
+                && (change.now().state() == MemberState.GONE
+                        || !before.equals(change.now().process()))) {
+            facts.gone(before);
+        }
+        ProcessId linked = change.linked();
+        if (linked != null) {
+            facts.linked(linked);
+        }
+    }
+
+    /** Changes that wait together are sent together. */
+    private void change(Runnable change) {
+        queue.execute(() -> {
+            change.run();
+            if (!willFlush) {
+                willFlush = true;
+                queue.execute(() -> {
+                    willFlush = false;
+                    facts.flush();
+                });
+            }
+        });
+    }
+
+    @Override
+    public boolean send(ProcessId to, Body body) {
+        return channel.send(to.nodeId(), Lane.DATA, DESTINATION, body);
+    }
+
+    @Override
+    public void added(ProcessId owner, List<String> fact) {
+        if (fact.size() == 1) {
+            remote.add(owner, fact.get(0));
+        } else {
+            users.add(owner, fact);
+        }
+    }
+
+    @Override
+    public void removed(ProcessId owner, List<String> fact) {
+        if (fact.size() == 1) {
+            remote.remove(owner, fact.get(0));
+        } else {
+            users.remove(owner, fact);
+        }
+    }
+}

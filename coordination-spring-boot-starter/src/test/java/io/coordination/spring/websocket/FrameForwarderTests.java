@@ -1,0 +1,65 @@
+package io.coordination.spring.websocket;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.coordination.ProcessId;
+import io.coordination.channel.PeerChannel;
+import io.coordination.channel.PeerChannelBuilder;
+import io.coordination.channel.Secret;
+import io.coordination.test.InMemoryNetwork;
+import io.coordination.test.VirtualTime;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.springframework.messaging.MessageHeaders;
+
+class FrameForwarderTests {
+    private static final List<ProcessId> TO = List.of(new ProcessId("b", 1));
+    private static final MessageHeaders HEADERS = new MessageHeaders(Map.of());
+
+    private final VirtualTime time = new VirtualTime();
+    private final InMemoryNetwork network = new InMemoryNetwork(time, time, Duration.ofMillis(1), 1_000_000_000);
+    private final CompletableFuture<Void> brokerGoesOn = new CompletableFuture<>();
+    private final FrameForwarder sender = start("a");
+    private final FrameForwarder receiver = start("b");
+
+    private FrameForwarder start(String node) {
+        PeerChannel channel = new PeerChannelBuilder(new ProcessId(node, 1), network.transport(node), time, time)
+                .members(Map.of("a", InMemoryNetwork.address("a"), "b", InMemoryNetwork.address("b")))
+                .secret(Secret.of("a secret for tests only"))
+                .build();
+        FrameForwarder frames = new FrameForwarder(channel, message -> brokerGoesOn.join());
+        frames.start();
+        channel.start();
+        time.advance(Duration.ofSeconds(3));
+        return frames;
+    }
+
+    @Test
+    void aSlowLinkLosesFramesAndTheSenderDoesNotWait() {
+        IntStream.range(0, 500).forEach(i -> sender.forward(TO, new byte[50_000], HEADERS));
+        assertThat(sender.sent.sum()).isBetween(80L, 90L);
+        assertThat(sender.dropped.sum()).isEqualTo(500 - sender.sent.sum());
+    }
+
+    @Test
+    void aSlowBrokerLosesFramesBeyondItsQueue() {
+        for (int i = 0; i < 500; i++) {
+            sender.forward(TO, new byte[50_000], HEADERS);
+            time.advance(Duration.ofMillis(3));
+        }
+        brokerGoesOn.complete(null);
+        assertThat(receiver.dropped.sum()).isBetween(160L, 170L);
+        await().until(() -> receiver.received.sum() + receiver.dropped.sum() == 500);
+    }
+
+    @Test
+    void aFrameThatIsTooLargeIsCounted() {
+        sender.forward(TO, new byte[BrokerFrame.LONGEST], HEADERS);
+        assertThat(sender.dropped.sum()).isEqualTo(1);
+    }
+}

@@ -1,0 +1,20 @@
+package io.coordination.sample.news;
+
+import org.springframework.messaging.simp.SimpMessagingTemplate;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.event.TransactionalEventListener;
+
+/** Tells browsers what was committed. {@code coordination.websocket.span-instances} takes it to those of the other instances. */
+@Component
+class LiveSeats {
+    private final SimpMessagingTemplate browsers;
+
+    LiveSeats(SimpMessagingTemplate browsers) {
+        this.browsers = browsers;
+    }
+
+    @TransactionalEventListener
+    void send(SeatNews news) {
+        browsers.convertAndSend("/topic/seats", news);
+    }
+}
