@@ -18,6 +18,9 @@ final class LinkLimits {
     /** As {@link #LONGEST_RETRY}, for direct addresses while there is a link through the store. */
     static final Duration LONGEST_RETRY_BESIDE_STORE = Duration.ofSeconds(30);
 
+    /** For each discovered process: see {@link Peer}. */
+    static final Duration HEAD_START = Duration.ofMillis(20);
+
     /** Between the first attempts at two addresses of a node. */
     static final Duration NEXT_ADDRESS = Duration.ofMillis(200);
 

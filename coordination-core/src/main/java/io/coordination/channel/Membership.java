@@ -50,7 +50,7 @@ final class Membership {
         peers.values().forEach(peer -> peer.isExpected = false);
         for (Contact contact : contacts) {
             peers.computeIfAbsent(contact.process().nodeId(), node -> new Peer(self, node))
-                    .discovered(contact, now);
+                    .discovered(contact, contacts.size(), now);
         }
     }
 

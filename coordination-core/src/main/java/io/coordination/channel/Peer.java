@@ -29,6 +29,10 @@ final class Peer {
     private @Nullable ProcessId process;
     private @Nullable String problem = "it has not linked yet.";
     private MemberState state = MemberState.GONE;
+
+    /** Of the end with the smaller node id. It grows with the number of processes, which may all start at once. */
+    private long headStart;
+
     private long goneAt = Long.MIN_VALUE;
 
     Peer(String self, String node) {
@@ -47,7 +51,8 @@ final class Peer {
     }
 
     /** Both ends dial a discovered node, as a network may let only one of them through. */
-    void discovered(Contact found, Moment now) {
+    void discovered(Contact found, int among, Moment now) {
+        headStart = among * LinkLimits.HEAD_START.toNanos();
         isExpected = true;
         if (found.equals(contact)) {
             return;
@@ -67,11 +72,15 @@ final class Peer {
 
     /** Gives each address a head start over the next one, without waiting for a silent one (RFC 8305). */
     private void stagger() {
-        for (int i = 1; i < routes.size(); i++) {
+        for (int i = 0; i < routes.size(); i++) {
             Route route = routes.get(i);
-            route.dialAt +=
-                    route.isThroughStore() ? LinkLimits.STORE_AFTER.toNanos() : i * LinkLimits.NEXT_ADDRESS.toNanos();
+            route.dialAt += self.compareTo(node) > 0 ? headStart : 0;
+            route.dialAt += i > 0 && route.isThroughStore() ? storeAfter() : i * LinkLimits.NEXT_ADDRESS.toNanos();
         }
+    }
+
+    private long storeAfter() {
+        return Math.max(LinkLimits.STORE_AFTER.toNanos(), 5 * headStart);
     }
 
     /** The routes that would give it a link, or a direct one. */
@@ -98,7 +107,7 @@ final class Peer {
         for (Route store : routes) {
             if (store.isThroughStore() && store != route) {
                 if (isReached) {
-                    store.dialAt = route.dialAt + LinkLimits.STORE_AFTER.toNanos();
+                    store.dialAt = route.dialAt + storeAfter();
                 } else if (isNew && haveAllFailed) {
                     store.dialAt = now.nanos();
                 }

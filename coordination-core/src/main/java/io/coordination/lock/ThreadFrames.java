@@ -1,8 +1,8 @@
 package io.coordination.lock;
 
 import io.coordination.runtime.RunningBody;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -10,22 +10,37 @@ import org.jspecify.annotations.Nullable;
 /** The open frames of each thread, innermost first. Within a frame the thread may re-enter its lease. */
 final class ThreadFrames {
 
-    private final ThreadLocal<Deque<Frame>> open = ThreadLocal.withInitial(() -> new ArrayDeque<>(2));
+    private final ThreadLocal<Open> open = ThreadLocal.withInitial(Open::new);
+
+    /** A transaction may keep thousands of frames, and closes the outermost first: no step looks at all of them. */
+    private static final class Open {
+        @Nullable
+        Frame innermost;
+
+        /** The innermost frame of each resource. */
+        final Map<Resource, Frame> byResource = new HashMap<>(2);
+    }
 
     LeaseFrame push(LeaseHandle lease) {
-        Frame frame = new Frame(lease);
-        open.get().push(frame);
+        Open frames = open.get();
+        Frame frame = new Frame(lease, frames);
+        frame.outer = frames.innermost;
+        if (frame.outer != null) {
+            frame.outer.inner = frame;
+        }
+        frames.innermost = frame;
+        frame.outerOfResource = frames.byResource.put(lease.resource(), frame);
         return frame;
     }
 
     @Nullable
     Lease innermost() {
-        Frame frame = open.get().peek();
+        Frame frame = open.get().innermost;
         return frame == null ? null : frame.lease;
     }
 
     void ensureHeld() {
-        for (Frame frame : open.get()) {
+        for (Frame frame = open.get().innermost; frame != null; frame = frame.outer) {
             if (!frame.lease.isClosed()) {
                 frame.lease.ensureHeld();
             }
@@ -36,21 +51,28 @@ final class ThreadFrames {
     @Nullable
     Lease reenter(Resource resource) {
         Objects.requireNonNull(resource, "resource");
-        for (Frame frame : open.get()) {
-            if (!frame.lease.isClosed() && frame.lease.resource().equals(resource)) {
-                return frame.lease.reenter();
-            }
+        Open frames = open.get();
+        Frame frame = frames.innermost == null ? null : frames.byResource.get(resource);
+        while (frame != null && (frame.isClosed || frame.lease.isClosed())) {
+            frame = frame.outerOfResource;
         }
-        return null;
+        return frame == null ? null : frame.lease.reenter();
     }
 
-    private final class Frame implements LeaseFrame {
+    private static final class Frame implements LeaseFrame {
 
         final LeaseHandle lease;
         private final RunningBody body = new RunningBody();
         private final @Nullable Consumer<LeaseLoss> interrupter;
 
-        Frame(LeaseHandle lease) {
+        private final Open frames;
+        private @Nullable Frame outer;
+        private @Nullable Frame inner;
+        private @Nullable Frame outerOfResource;
+        private boolean isClosed;
+
+        Frame(LeaseHandle lease, Open frames) {
+            this.frames = frames;
             this.lease = lease;
             this.interrupter =
                     lease.grant().waiter.options.onLost() == OnLost.INTERRUPT ? loss -> body.interrupt() : null;
@@ -59,15 +81,35 @@ final class ThreadFrames {
             }
         }
 
+        private void unlink() {
+            isClosed = true;
+            if (outer != null) {
+                outer.inner = inner;
+            }
+            if (inner != null) {
+                inner.outer = outer;
+            } else {
+                frames.innermost = outer;
+            }
+            frames.byResource.computeIfPresent(lease.resource(), (same, innermost) -> {
+                Frame left = innermost;
+                while (left != null && left.isClosed) {
+                    left = left.outerOfResource;
+                }
+                return left;
+            });
+        }
+
         @Override
         public void close() {
             if (!body.isOnCallingThread()) {
                 throw new IllegalStateException("A frame is closed on the thread that entered it. The lease itself may"
                         + " be passed to another thread and entered there.");
             }
-            if (!open.get().remove(this)) {
+            if (isClosed) {
                 return;
             }
+            unlink();
             if (interrupter != null) {
                 lease.grant().lossListeners().remove(interrupter);
                 body.leave();

@@ -6,10 +6,11 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcOperations;
 
 /**
- * Takes a lease in one statement. The rules are the same in every database:
+ * Takes a free lease in one statement. The rules are the same in every database:
  *
  * <ul>
  *   <li>The holder extends its lease, and keeps its token.
@@ -20,8 +21,14 @@ import org.springframework.jdbc.core.JdbcOperations;
  * @param now SQL for the present time of the database
  * @param take the statement
  * @param look selects the {@link LeaseRow} of an id
+ * @param takeIfUnused a quicker statement that is tried first; null if the database has none
  */
-record LeaseSql(TableFormat format, String now, String take, String look) {
+record LeaseSql(
+        TableFormat format,
+        String now,
+        String take,
+        String look,
+        @Nullable String takeIfUnused) {
 
     /** Microseconds for which a free lock is reserved for the next ticket. */
     static final long RESERVATION = 250_000;
@@ -43,7 +50,15 @@ record LeaseSql(TableFormat format, String now, String take, String look) {
             MariaDbLeaseSql.requireUsualMode(jdbc);
             take = MariaDbLeaseSql.take(table.name(), format, now);
         }
-        return new LeaseSql(format, now, take, "select " + row + " from " + table.name() + " where id = ?");
+        return new LeaseSql(
+                format,
+                now,
+                take,
+                "select " + row + " from " + table.name() + " where id = ?",
+                database.isPostgres()
+                        ? StandardLeaseSql.postgresIfUnused(table.name(), format, now)
+                                + " returning token_base, others_wait"
+                        : null);
     }
 
     private static void requireEmptyTexts(JdbcOperations jdbc) {
@@ -72,6 +87,16 @@ record LeaseSql(TableFormat format, String now, String take, String look) {
             format.fit(printable(request.holder().thread())),
             lease
         };
+        if (takeIfUnused != null) {
+            List<LeaseRow> taken = jdbc.query(
+                    takeIfUnused,
+                    (row, number) -> new LeaseRow(
+                            ticket, request.holder().thread(), row.getLong(1), lease, "", row.getInt(2) != 0),
+                    values);
+            if (!taken.isEmpty()) {
+                return taken.get(0);
+            }
+        }
         if (!format.database().isMariaDbOrMySql()) {
             return Objects.requireNonNull(jdbc.queryForObject(take, LeaseRow::read, values));
         }

@@ -9,9 +9,20 @@ final class StandardLeaseSql {
     private StandardLeaseSql() {}
 
     static String postgres(String table, TableFormat format, String now) {
+        return upsert(table, format, now) + changes("excluded");
+    }
+
+    /** Takes a released lock for which no ticket waits, and otherwise changes nothing. PostgreSQL needs less time to set it up. */
+    static String postgresIfUnused(String table, TableFormat format, String now) {
+        return upsert(table, format, now)
+                + "owner = excluded.owner, ticket = excluded.ticket, thread = excluded.thread, lease_until = excluded.lease_until,"
+                + " token_base = greatest(held.token_base + 1, excluded.token_base)"
+                + " where held.owner = '' and held.next_ticket = 0 and held.lease_until <= excluded.token_base";
+    }
+
+    private static String upsert(String table, TableFormat format, String now) {
         return "insert into " + table + " as held (" + COLUMNS + format.lastColumn() + ") values (?, ?, ?, ?, ?, ?, "
-                + now + ", " + now + " + ?, '', 0, 0" + format.lastValue() + ") on conflict (id) do update set "
-                + changes("excluded");
+                + now + ", " + now + " + ?, '', 0, 0" + format.lastValue() + ") on conflict (id) do update set ";
     }
 
     static String h2(String table, TableFormat format, String now) {

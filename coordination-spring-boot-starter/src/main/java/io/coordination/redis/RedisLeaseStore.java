@@ -49,6 +49,8 @@ public final class RedisLeaseStore implements BlockingLeaseStore, AutoCloseable 
     public RedisLeaseStore(RedisConnectionFactory connections, String prefix, int replicas) {
         this.connections = new OwnConnections(connections);
         this.redis = new StringRedisTemplate(this.connections);
+        // Saves a proxy for each call
+        this.redis.setExposeConnection(true);
         this.prefix = prefix;
         this.replicas = replicas;
         this.replicated = replicas > 0 ? new ReplicatedCalls(connections) : null;

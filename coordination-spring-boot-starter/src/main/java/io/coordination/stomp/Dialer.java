@@ -19,6 +19,7 @@ import java.nio.channels.SocketChannel;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class Dialer {
 
     private static final Set<String> SCHEMES = Set.of("ws", "wss");
+    private static final Pattern LITERAL = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|\\[.*");
     private static final int SWITCHING_PROTOCOLS = 101;
 
     @FunctionalInterface
@@ -49,7 +51,8 @@ final class Dialer {
         try {
             URI target = target(address);
             // A slow name server delays this address only
-            lookups.execute(() -> {
+            Executor finder = LITERAL.matcher(target.getHost()).matches() ? Runnable::run : lookups;
+            finder.execute(() -> {
                 try {
                     InetAddress found = names.find(target.getHost());
                     loop.execute(() -> new DialAttempt(target, listener).begin(found));

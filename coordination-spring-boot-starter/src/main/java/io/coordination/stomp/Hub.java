@@ -94,8 +94,10 @@ final class Hub {
                 connect(socket);
             }
         } catch (IOException e) {
-            LOG.warn("Somebody who dialed in was not let in: {}. Trying again in a second.", Texts.failure(e));
-            pause(key);
+            if (server.isOpen()) {
+                LOG.warn("Somebody who dialed in was not let in: {}. Trying again in a second.", Texts.failure(e));
+                pause(key);
+            }
         }
     }
 

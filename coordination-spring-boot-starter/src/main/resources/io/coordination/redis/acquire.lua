@@ -9,6 +9,13 @@ local owner, base, ends = row[1] or '', tonumber(row[3] or 0), tonumber(row[4] o
 local next, nextTicket, others = row[5] or '', tonumber(row[6] or 0), tonumber(row[7] or 0)
 
 local mine = owner == ticket
+if row[1] == '' and ends <= now and nextTicket == 0 then
+  -- The usual case: released, and no ticket waits. The rules below come to the same, and write more.
+  base = math.max(base + 1, now)
+  redis.call('HSET', KEYS[1], 'owner', ticket, 'thread', thread, 'base', string.format('%.0f', base), 'until', string.format('%.0f', now + lease))
+  redis.call('PEXPIRE', KEYS[1], string.format('%.0f', lease / 1000 + 86400000))
+  return {1, base, others}
+end
 local free = ends <= now and (nextTicket == 0 or nextTicket >= micros or ends + 250000 <= now)
 local granted = mine or free
 if granted then

@@ -17,7 +17,7 @@ import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerCo
 
 /** Instances of an application with a simple broker, in this JVM. One instance has the plain broker. */
 final class Brokers implements AutoCloseable {
-    @EnableAutoConfiguration
+    @EnableAutoConfiguration(excludeName = "com.baomidou.lock.spring.boot.autoconfigure.LockAutoConfiguration")
     @EnableWebSocketMessageBroker
     static class Application implements WebSocketMessageBrokerConfigurer {
         @Override

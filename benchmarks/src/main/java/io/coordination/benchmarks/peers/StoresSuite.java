@@ -46,6 +46,7 @@ public final class StoresSuite {
 
     private enum Setting {
         ONE("One client", 1, 1),
+        BUSY("One client beside a busy core", 1, 1),
         EIGHT("8 clients of one instance, one name", 1, 8),
         MANY("32 clients of one instance, one name", 1, 32),
         TWO("2 instances with 8 clients each, one name", 2, 8),
@@ -89,7 +90,7 @@ public final class StoresSuite {
         for (Subject subject : Subject.values()) {
             try (Locks locks = subject.start.now()) {
                 for (Setting setting : Setting.values()) {
-                    if (setting == Setting.ONE || !subject.isForOne) {
+                    if (setting.clients == 1 || !subject.isForOne) {
                         all.computeIfAbsent(setting, first -> new EnumMap<>(Subject.class))
                                 .put(subject, measure(subject, locks, setting));
                     }
@@ -111,13 +112,24 @@ public final class StoresSuite {
         Map<Subject, List<Counted>> eight = all.getOrDefault(Setting.EIGHT, Map.of());
         Map<Subject, List<Counted>> two = all.getOrDefault(Setting.TWO, Map.of());
         Map<Subject, List<Counted>> several = all.getOrDefault(Setting.INSTANCES, Map.of());
-        new Goals()
-                .atLeast(
-                        "of the bare commands of Redis, one client",
-                        1 / 1.3,
-                        ratio(one, Subject.REDIS, Subject.RAW_REDIS))
-                .atLeast("of the bare updates, one client", 1 / 1.3, ratio(one, Subject.POSTGRES, Subject.RAW_POSTGRES))
-                .atLeast("of Redisson, one client", 1, ratio(one, Subject.REDIS, Subject.REDISSON))
+        Goals goals = new Goals();
+        for (Setting setting : List.of(Setting.ONE, Setting.BUSY)) {
+            Map<Subject, List<Counted>> alone = all.getOrDefault(setting, Map.of());
+            goals.atLeast(
+                            setting.label + ": of the bare commands of Redis",
+                            0.8,
+                            ratio(alone, Subject.REDIS, Subject.RAW_REDIS))
+                    .atLeast(
+                            setting.label + ": of `RedisLockRegistry`",
+                            1,
+                            ratio(alone, Subject.REDIS, Subject.REGISTRY))
+                    .atLeast(
+                            setting.label + ": of the bare updates",
+                            0.8,
+                            ratio(alone, Subject.POSTGRES, Subject.RAW_POSTGRES))
+                    .atLeast(setting.label + ": of ShedLock", 1, ratio(alone, Subject.POSTGRES, Subject.SHEDLOCK));
+        }
+        goals.atLeast("of Redisson, one client", 1, ratio(one, Subject.REDIS, Subject.REDISSON))
                 .atLeast("of `JdbcLockRegistry`, one client", 2, ratio(one, Subject.POSTGRES, Subject.JDBC_REGISTRY))
                 .atLeast("of Redisson, 8 clients of one instance", 20, ratio(eight, Subject.REDIS, Subject.REDISSON))
                 .atLeast("of Redisson, 2 instances", 1, ratio(two, Subject.REDIS, Subject.REDISSON))
@@ -129,6 +141,20 @@ public final class StoresSuite {
     }
 
     private List<Counted> measure(Subject subject, Locks locks, Setting setting) throws Exception {
+        Thread busy = new Thread(() -> {
+            while (setting == Setting.BUSY && !Thread.interrupted()) {
+                Thread.onSpinWait();
+            }
+        });
+        busy.start();
+        try {
+            return trials(subject, locks, setting);
+        } finally {
+            busy.interrupt();
+        }
+    }
+
+    private List<Counted> trials(Subject subject, Locks locks, Setting setting) throws Exception {
         List<Client> clients = new ArrayList<>();
         for (int instance = 0; instance < setting.instances; instance++) {
             for (int i = 0; i < setting.clients; i++) {

@@ -1,0 +1,39 @@
+package io.coordination.lock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+class ThreadFramesTests {
+    private record Entered(Lease lease, LeaseFrame frame) {}
+
+    @Test
+    void framesMayBeClosedInAnyOrder() throws InterruptedException {
+        SplittableRandom random = new SplittableRandom(1);
+        List<Entered> open = new ArrayList<>();
+        LockOptions once = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
+        try (var locks = DistributedLockManager.inThisJvm()) {
+            for (int step = 0; step < 5_000; step++) {
+                if (open.size() < random.nextInt(20)) {
+                    // Refused unless it is free, or an open frame is found
+                    Lease lease = locks.acquire(Resource.of("seat", "" + random.nextInt(5)), once);
+                    open.add(new Entered(lease, lease.enter()));
+                } else if (!open.isEmpty()) {
+                    Entered closing = open.remove(random.nextInt(open.size()));
+                    closing.frame.close();
+                    if (open.stream().noneMatch(each -> each.lease.resource().equals(closing.lease.resource()))) {
+                        assertThat(locks.tryAcquire(closing.lease.resource(), once))
+                                .isEmpty();
+                    }
+                    closing.lease.close();
+                }
+                assertThat(locks.current().orElse(null))
+                        .isSameAs(open.isEmpty() ? null : open.get(open.size() - 1).lease);
+            }
+        }
+    }
+}
