@@ -54,6 +54,9 @@ class ArchitectureTests {
             io.coordination.jdbc.TableMailbox
             io.coordination.redis.RedisMailbox
             io.coordination.redis.RedisRegistry
+            io.coordination.spring.adapter.CoordinationLockProvider
+            io.coordination.spring.adapter.CoordinationLockRegistry
+            io.coordination.spring.adapter.SideBySide
             io.coordination.spring.autoconfigure.CoordinationDiscoveryAutoConfiguration
             io.coordination.spring.autoconfigure.CoordinationWebSocketAutoConfiguration
             io.coordination.spring.autoconfigure.JdbcOutboxAutoConfiguration

@@ -151,7 +151,7 @@ final class EffectRunner {
                 grant.waiter.resource,
                 grant.token(),
                 grant.waiter.holder,
-                grant.waiter.options.longestHold());
+                grant.hold.longestHold());
     }
 
     private void ended(Grant grant) {

@@ -34,11 +34,27 @@ final class Grant implements Outcome {
     /** Made for the first listener: most leases have none, and are not lost. */
     private @Nullable LossListeners lossListeners;
 
+    /** The minimum and the maximum hold, and since when they count. */
+    LockOptions hold;
+
+    private Moment holdSince;
+    boolean warnedOfLongHold;
+
     Grant(Waiter waiter, Tenure tenure, Moment grantedAt) {
         this.waiter = waiter;
         this.token = tenure.token().value();
         this.tenure = tenure;
         this.grantedAt = grantedAt;
+        this.hold = waiter.options;
+        this.holdSince = grantedAt;
+    }
+
+    void holdFor(LockOptions times, Moment now) {
+        if (!isOver()) {
+            hold = times;
+            holdSince = now;
+            warnedOfLongHold = false;
+        }
     }
 
     FencingToken token() {
@@ -103,10 +119,14 @@ final class Grant implements Outcome {
 
     /** Others are kept out until then, even if this grant has ended. */
     long keptUntil() {
-        return grantedAt.nanos() + waiter.options.minimumHold().toNanos();
+        return holdSince.nanos() + hold.minimumHold().toNanos();
     }
 
     long heldUntil() {
-        return grantedAt.nanos() + waiter.options.longestHold().toNanos();
+        return holdSince.nanos() + hold.longestHold().toNanos();
+    }
+
+    long halfOfHold() {
+        return holdSince.nanos() + hold.longestHold().toNanos() / 2;
     }
 }

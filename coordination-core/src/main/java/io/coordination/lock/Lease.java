@@ -32,6 +32,14 @@ public interface Lease extends AutoCloseable {
     /** Calls {@code listener} once when the lease is lost, on the manager's executor; at once if it is lost already. Its exceptions are logged. */
     void onLost(Consumer<? super LeaseLoss> listener);
 
+    /**
+     * Replaces the {@link LockOptions#minimumHold} and the {@link LockOptions#maximumHold} of this grant, both counted from now. Throws as
+     * {@link #ensureHeld}.
+     */
+    default void holdFor(Duration atLeast, Duration atMost) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not pass holdFor on to its lease.");
+    }
+
     /** Another handle on the same grant, with the same token. The grant ends with its last handle. Throws as {@link #ensureHeld}. */
     Lease reenter();
 

@@ -82,6 +82,14 @@ final class LeaseHandle implements Lease {
     }
 
     @Override
+    public void holdFor(Duration atLeast, Duration atMost) {
+        LockOptions times = grant.waiter.options.withMinimumHold(atLeast).withMaximumHold(atMost);
+        ensureHeld();
+        manager.holdFor(grant, times);
+        ensureHeld();
+    }
+
+    @Override
     public Lease reenter() {
         ensureHeld();
         if (!grant.openHandle()) {

@@ -36,8 +36,6 @@ class ResourceLock {
     /** Present exactly in the states HELD and RESTING. */
     private @Nullable Grant grant;
 
-    private boolean warnedOfLongHold;
-
     /** Whether the grant is over, and its lease is kept until the minimum hold has passed. */
     private boolean isResting;
 
@@ -215,7 +213,8 @@ class ResourceLock {
             due = Math.min(due, grant.tenure.deadline());
             due = grant.waiter.options.renew() ? Math.min(due, grant.tenure.renewalDue()) : due;
             due = Math.min(
-                    due, isResting ? grant.keptUntil() : warnedOfLongHold ? grant.heldUntil() : halfOfHold(grant));
+                    due,
+                    isResting ? grant.keptUntil() : grant.warnedOfLongHold ? grant.heldUntil() : grant.halfOfHold());
         }
         return due;
     }
@@ -290,7 +289,7 @@ class ResourceLock {
 
     private void give(Tenure current, Moment now) {
         grant = new Grant(waiters.queue.remove(), current, now);
-        warnedOfLongHold = false;
+
         effects.add(new Effect.Give(grant));
     }
 
@@ -345,8 +344,8 @@ class ResourceLock {
             effects.add(new Effect.Renew(
                     new LeaseRequest(resource, current.ticket, current.lease, held.waiter.holder, now)));
         }
-        if (!isResting && !warnedOfLongHold && halfOfHold(held) <= now.nanos()) {
-            warnedOfLongHold = true;
+        if (!isResting && !held.warnedOfLongHold && held.halfOfHold() <= now.nanos()) {
+            held.warnedOfLongHold = true;
             effects.add(new Effect.HeldLong(held));
         }
     }
@@ -390,9 +389,5 @@ class ResourceLock {
             waiter.told = true;
             effects.add(new Effect.Waiting(waiter));
         }
-    }
-
-    private static long halfOfHold(Grant held) {
-        return held.grantedAt.nanos() + held.waiter.options.longestHold().toNanos() / 2;
     }
 }

@@ -227,6 +227,11 @@ final class StripedLockManager implements DistributedLockManager {
         stripe(resource).stepIfPresent(resource, (lock, now) -> lock.released(grant, now));
     }
 
+    void holdFor(Grant grant, LockOptions times) {
+        Resource resource = grant.waiter.resource;
+        stripe(resource).stepIfPresent(resource, (lock, now) -> grant.holdFor(times, now));
+    }
+
     /** A reader of the clock has seen that the lease is over. That is final, whatever the clock says next. */
     void seenToBeOver(Grant grant, Moment at) {
         Resource resource = grant.waiter.resource;

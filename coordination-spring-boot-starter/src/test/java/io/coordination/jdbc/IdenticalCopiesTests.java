@@ -1,46 +1,38 @@
 package io.coordination.jdbc;
 
+import static io.coordination.jdbc.CopiesOnAStore.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.coordination.annotation.CausalListener;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.MessageSettings;
 import io.coordination.connection.ConnectionStateSynchronizer;
 import io.coordination.election.InstanceCoordinator;
-import io.coordination.redis.RealRedis;
 import io.coordination.spring.actuate.CoordinationEndpoint;
 import io.coordination.spring.actuate.CoordinationNode;
 import io.coordination.spring.actuate.PeerReport;
 import io.coordination.stomp.FreePort;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.awaitility.core.ThrowingRunnable;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.support.GenericApplicationContext;
-import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
-import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /** The same application several times, with nothing configured but its store. */
 @ExtendWith(OutputCaptureExtension.class)
 class IdenticalCopiesTests {
-    private final String application = "shop-" + UUID.randomUUID();
-    private final List<ConfigurableApplicationContext> copies = new ArrayList<>();
+    @RegisterExtension
+    final CopiesOnAStore all = new CopiesOnAStore();
+
+    private final List<ConfigurableApplicationContext> copies = all.running;
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
@@ -53,44 +45,8 @@ class IdenticalCopiesTests {
         }
     }
 
-    @AfterEach
-    void closeAll() {
-        copies.forEach(ConfigurableApplicationContext::close);
-    }
-
     private ConfigurableApplicationContext start(String store, String... arguments) {
-        boolean isRedis = store.equals("REDIS");
-        ConfigurableApplicationContext copy = new SpringApplicationBuilder(Shop.class)
-                .web(WebApplicationType.NONE)
-                .properties(
-                        "coordination.store=" + (isRedis ? "redis" : "jdbc"),
-                        "spring.application.name=" + application,
-                        "coordination.jdbc.initialize-schema=always",
-                        "coordination.jdbc.lock-table=locks_of_copies",
-                        "coordination.jdbc.state-table=states_of_copies",
-                        "coordination.election.groups.jobs.priority=0",
-                        "management.endpoints.web.exposure.include=coordination")
-                .initializers((GenericApplicationContext context) -> {
-                    if (isRedis) {
-                        context.registerBean(
-                                LettuceConnectionFactory.class,
-                                () -> new LettuceConnectionFactory(
-                                        "localhost", RealRedis.connections().getPort()));
-                    } else {
-                        context.getBeanFactory()
-                                .registerSingleton(
-                                        "dataSource",
-                                        new DelegatingDataSource(
-                                                RealDatabase.valueOf(store).dataSource()));
-                    }
-                })
-                .run(arguments);
-        copies.add(copy);
-        return copy;
-    }
-
-    private static void eventually(ThrowingRunnable assertion) {
-        await().atMost(Duration.ofSeconds(60)).untilAsserted(assertion);
+        return all.start(store, List.of(Shop.class), arguments);
     }
 
     private static List<PeerReport.MemberRow> members(ConfigurableApplicationContext copy) {
@@ -155,7 +111,7 @@ class IdenticalCopiesTests {
     @ValueSource(strings = {"H2", "POSTGRESQL", "MARIADB", "REDIS"})
     void applicationsInOneStoreAreApart(String store) {
         start(store);
-        assertThat(members(start(store, "--spring.application.name=other-" + application)))
+        assertThat(members(start(store, "--spring.application.name=other-" + all.application)))
                 .isEmpty();
         assertThat(members(start(store))).hasSize(1);
     }

@@ -47,7 +47,10 @@ final class ShedLocks implements Locks {
 
     @Override
     public Client client(int instance) {
-        LockProvider provider = instances.get(instance);
+        return clientOf(instances.get(instance));
+    }
+
+    static Client clientOf(LockProvider provider) {
         return new Client() {
 
             private @Nullable SimpleLock held;

@@ -14,11 +14,14 @@ import io.coordination.redis.RedisLeaseStore;
 import io.coordination.redis.RedisWakeUps;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.SystemTimeSource;
+import io.coordination.spring.adapter.CoordinationLockProvider;
+import io.coordination.spring.adapter.CoordinationLockRegistry;
 import io.coordination.time.HybridClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
@@ -34,11 +37,13 @@ final class StoreLocks implements Locks {
 
     private final LongSupplier calls;
 
+    private Function<DistributedLockManager, Client> clients = LeaseClient::new;
+
     private StoreLocks(LongSupplier calls) {
         this.calls = calls;
     }
 
-    static Locks onRedis(Redis redis) {
+    static StoreLocks onRedis(Redis redis) {
         StoreLocks locks = new StoreLocks(redis::calls);
         for (int i = 0; i < INSTANCES; i++) {
             ProcessId self = new ProcessId("node-" + i, System.currentTimeMillis());
@@ -50,7 +55,7 @@ final class StoreLocks implements Locks {
         return locks;
     }
 
-    static Locks onPostgres(Postgres postgres) {
+    static StoreLocks onPostgres(Postgres postgres) {
         StoreLocks locks = new StoreLocks(postgres::calls);
         for (int i = 0; i < INSTANCES; i++) {
             ProcessId self = new ProcessId("node-" + i, System.currentTimeMillis());
@@ -65,6 +70,16 @@ final class StoreLocks implements Locks {
         }
         locks.closeable.add(postgres);
         return locks;
+    }
+
+    Locks asLockProvider() {
+        clients = locks -> ShedLocks.clientOf(new CoordinationLockProvider(locks));
+        return this;
+    }
+
+    Locks asLockRegistry() {
+        clients = locks -> new LockClient(new CoordinationLockRegistry(locks, "registry")::obtain);
+        return this;
     }
 
     private void add(ProcessId self, BlockingLeaseStore store, WakeUps wakeUps) {
@@ -89,7 +104,7 @@ final class StoreLocks implements Locks {
 
     @Override
     public Client client(int instance) {
-        return new LeaseClient(instances.get(instance));
+        return clients.apply(instances.get(instance));
     }
 
     @Override

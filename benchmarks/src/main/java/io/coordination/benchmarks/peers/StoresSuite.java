@@ -27,7 +27,19 @@ public final class StoresSuite {
         RAW_POSTGRES("two bare updates of PostgreSQL (limit)", RawStatements::new, true),
         POSTGRES("**lease**, PostgreSQL", () -> StoreLocks.onPostgres(new Postgres()), false),
         JDBC_REGISTRY("`JdbcLockRegistry`, PostgreSQL", JdbcRegistryLocks::new, false),
-        SHEDLOCK("ShedLock, PostgreSQL", ShedLocks::new, false);
+        SHEDLOCK("ShedLock, PostgreSQL", ShedLocks::new, false),
+        OUR_PROVIDER(
+                "**`CoordinationLockProvider`**, PostgreSQL",
+                () -> StoreLocks.onPostgres(new Postgres()).asLockProvider(),
+                true),
+        OUR_JDBC_REGISTRY(
+                "**`CoordinationLockRegistry`**, PostgreSQL",
+                () -> StoreLocks.onPostgres(new Postgres()).asLockRegistry(),
+                true),
+        OUR_REDIS_REGISTRY(
+                "**`CoordinationLockRegistry`**, Redis",
+                () -> StoreLocks.onRedis(new Redis()).asLockRegistry(),
+                true);
 
         private interface Start {
             Locks now() throws Exception;
@@ -136,6 +148,15 @@ public final class StoresSuite {
                 .atLeast("part of the second of 2 instances, Redis", 1 / 3.0, leastServed(two, Subject.REDIS))
                 .atLeast("part of the second of 2 instances, PostgreSQL", 1 / 3.0, leastServed(two, Subject.POSTGRES))
                 .atLeast("of Redisson, 3 instances", 1, ratio(several, Subject.REDIS, Subject.REDISSON))
+                .atLeast("our provider, of ShedLock's", 1, ratio(one, Subject.OUR_PROVIDER, Subject.SHEDLOCK))
+                .atLeast(
+                        "our registry, of `JdbcLockRegistry`",
+                        1,
+                        ratio(one, Subject.OUR_JDBC_REGISTRY, Subject.JDBC_REGISTRY))
+                .atLeast(
+                        "our registry, of `RedisLockRegistry`",
+                        1,
+                        ratio(one, Subject.OUR_REDIS_REGISTRY, Subject.REGISTRY))
                 .addTo(page);
         return page;
     }

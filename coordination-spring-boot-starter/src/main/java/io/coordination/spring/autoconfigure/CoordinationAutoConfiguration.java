@@ -9,6 +9,7 @@ import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.lock.WakeUps;
 import io.coordination.peer.PeerLeaseStore;
 import io.coordination.spring.actuate.CoordinationNode;
+import io.coordination.spring.adapter.SideBySide;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Locks;
 import io.coordination.spring.autoconfigure.CoordinationProperties.NamedLock;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Store;
@@ -25,6 +26,7 @@ import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -132,6 +134,12 @@ public final class CoordinationAutoConfiguration {
     @Bean
     CoordinationLifecycle coordinationLockManagerLifecycle(DistributedLockManager locks, ApplicationContext context) {
         return new CoordinationLifecycle(Phases.LOCKS, context).onClose(locks::whenIdle);
+    }
+
+    @Bean
+    @ConditionalOnProperty("coordination.side-by-side")
+    static SideBySide coordinationSideBySide(ObjectProvider<DistributedLockManager> locks) {
+        return new SideBySide(SingletonSupplier.of(locks::getObject)::obtain);
     }
 
     @Bean

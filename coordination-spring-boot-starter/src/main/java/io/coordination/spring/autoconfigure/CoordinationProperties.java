@@ -34,6 +34,7 @@ import org.springframework.validation.Validator;
  * @param jdbc Use of a database.
  * @param redis Use of Redis.
  * @param websocket Browsers of the application.
+ * @param sideBySide Whether the LockProvider and LockRegistry beans of other libraries also take a lease with each lock, for a rolling update.
  */
 @ConfigurationProperties(prefix = "coordination", ignoreUnknownFields = false)
 public record CoordinationProperties(
@@ -46,13 +47,14 @@ public record CoordinationProperties(
         @NestedConfigurationProperty @DefaultValue ElectionProperties election,
         @DefaultValue Jdbc jdbc,
         @DefaultValue Redis redis,
-        @DefaultValue Websocket websocket)
+        @DefaultValue Websocket websocket,
+        @DefaultValue("false") boolean sideBySide)
         implements Validator {
 
     @ConstructorBinding
     public CoordinationProperties {}
 
-    /** With a broker that stays in its instance. */
+    /** With the defaults of the other components. */
     public CoordinationProperties(
             @Nullable String nodeId,
             @Nullable Store store,
@@ -63,7 +65,7 @@ public record CoordinationProperties(
             ElectionProperties election,
             Jdbc jdbc,
             Redis redis) {
-        this(nodeId, store, peers, locks, operations, messages, election, jdbc, redis, new Websocket(false));
+        this(nodeId, store, peers, locks, operations, messages, election, jdbc, redis, new Websocket(false), false);
     }
 
     /** Of one component: Spring looks for beans by their hash while it starts, and that of a large record takes long to link. */

@@ -8,8 +8,12 @@ import org.springframework.aot.hint.RuntimeHintsRegistrar;
 /** Hints for native images: scripts, and classes by which the starter detects optional libraries. */
 final class StarterHints implements RuntimeHintsRegistrar {
 
-    private static final List<String> LIBRARIES =
-            List.of("com.zaxxer.hikari.HikariDataSource", "org.postgresql.PGConnection", "reactor.core.publisher.Mono");
+    private static final List<String> LIBRARIES = List.of(
+            "com.zaxxer.hikari.HikariDataSource",
+            "net.javacrumbs.shedlock.core.LockProvider",
+            "org.postgresql.PGConnection",
+            "org.springframework.integration.support.locks.DistributedLock",
+            "reactor.core.publisher.Mono");
 
     @Override
     public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {

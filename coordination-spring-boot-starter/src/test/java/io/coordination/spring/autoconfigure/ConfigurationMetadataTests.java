@@ -49,6 +49,7 @@ class ConfigurationMetadataTests {
                         "coordination.jdbc.mailbox-table",
                         "coordination.jdbc.outbox-table",
                         "coordination.peers.direct",
+                        "coordination.side-by-side",
                         "coordination.websocket.span-instances",
                         "coordination.jdbc.state-table",
                         "coordination.locks.lease",

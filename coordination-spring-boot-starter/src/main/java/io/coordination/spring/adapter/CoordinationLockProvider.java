@@ -1,0 +1,146 @@
+package io.coordination.spring.adapter;
+
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseLostException;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import net.javacrumbs.shedlock.core.AbstractSimpleLock;
+import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.core.SimpleLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the locks of ShedLock as leases of the same name. {@code lockAtLeastFor} is their minimum hold, {@code lockAtMostFor} their
+ * maximum hold. Safe for any thread.
+ */
+public class CoordinationLockProvider implements ExtensibleLockProvider {
+    private final Supplier<DistributedLockManager> locks;
+    private final @Nullable LockProvider former;
+    private final Map<String, Lease> leases = new ConcurrentHashMap<>();
+
+    /** Set while a former provider is called. It may be a decorator of another bean, which must not take the same lease again. */
+    private static final ThreadLocal<Boolean> IN_FORMER = new ThreadLocal<>();
+
+    /** A provider on the locks of this manager. */
+    public CoordinationLockProvider(DistributedLockManager locks) {
+        this(() -> locks, null);
+    }
+
+    private CoordinationLockProvider(Supplier<DistributedLockManager> locks, @Nullable LockProvider former) {
+        this.locks = locks;
+        this.former = former;
+    }
+
+    /** Returns a provider that takes the locks of the bean too, or the bean if it is no other provider. */
+    static Object beside(Object bean, Supplier<DistributedLockManager> locks) {
+        return bean instanceof LockProvider former && !(bean instanceof CoordinationLockProvider)
+                ? new CoordinationLockProvider(locks, former)
+                : bean;
+    }
+
+    /** {@return the lease of the latest lock of this name that is not unlocked} A job asks for it at its start, for its fencing token. */
+    public Optional<Lease> lease(String name) {
+        return Optional.ofNullable(leases.get(name));
+    }
+
+    @Override
+    public Optional<SimpleLock> lock(LockConfiguration configuration) {
+        if (former != null && IN_FORMER.get() != null) {
+            return former.lock(configuration);
+        }
+        Resource resource = Resource.named(configuration.getName());
+        LockOptions options = locks.get()
+                .optionsFor(resource)
+                .withWaitAtMost(Duration.ZERO)
+                .withRenew(true)
+                .withMinimumHold(Duration.ZERO)
+                .withMaximumHold(LockOptions.LONGEST);
+        Lease lease = Uninterruptible.get(() -> locks.get().tryAcquire(resource, options))
+                .orElse(null);
+        if (lease == null) {
+            return Optional.empty();
+        }
+        Optional<SimpleLock> lock = Optional.empty();
+        try {
+            lock = former == null
+                    ? hold(lease, configuration, null)
+                    : lockAt(former, configuration).flatMap(its -> hold(lease, configuration, its));
+            return lock;
+        } finally {
+            if (lock.isEmpty()) {
+                lease.close();
+            }
+        }
+    }
+
+    private static Optional<SimpleLock> lockAt(LockProvider former, LockConfiguration configuration) {
+        IN_FORMER.set(true);
+        try {
+            return former.lock(configuration);
+        } finally {
+            IN_FORMER.remove();
+        }
+    }
+
+    private Optional<SimpleLock> hold(Lease lease, LockConfiguration times, @Nullable SimpleLock ofFormer) {
+        // The former provider may keep its lock alive beyond lockAtMostFor
+        Duration atMost = ofFormer == null ? times.getLockAtMostFor() : LockOptions.LONGEST;
+        try {
+            lease.holdFor(within(times.getLockAtLeastFor(), Duration.ZERO), within(atMost, Duration.ofNanos(1)));
+        } catch (LeaseLostException lost) {
+            if (ofFormer != null) {
+                ofFormer.unlock();
+            }
+            return Optional.empty();
+        }
+        leases.put(times.getName(), lease);
+        return Optional.of(new HeldLock(lease, times, ofFormer));
+    }
+
+    private static Duration within(Duration time, Duration least) {
+        return time.compareTo(least) < 0 ? least : time.compareTo(LockOptions.LONGEST) > 0 ? LockOptions.LONGEST : time;
+    }
+
+    private final class HeldLock extends AbstractSimpleLock {
+        private final Lease lease;
+        private final @Nullable SimpleLock ofFormer;
+
+        HeldLock(Lease lease, LockConfiguration configuration, @Nullable SimpleLock ofFormer) {
+            super(configuration);
+            this.lease = lease;
+            this.ofFormer = ofFormer;
+        }
+
+        @Override
+        protected void doUnlock() {
+            leases.remove(lockConfiguration.getName(), lease);
+            try (lease) {
+                if (ofFormer != null) {
+                    ofFormer.unlock();
+                }
+            }
+        }
+
+        @Override
+        protected Optional<SimpleLock> doExtend(LockConfiguration times) {
+            Optional<SimpleLock> extended = ofFormer == null
+                    ? hold(lease, times, null)
+                    : ofFormer.extend(times.getLockAtMostFor(), times.getLockAtLeastFor())
+                            .flatMap(its -> hold(lease, times, its));
+            if (extended.isEmpty()) {
+                // ShedLock allows no unlock after this
+                leases.remove(times.getName(), lease);
+                lease.close();
+            }
+            return extended;
+        }
+    }
+}

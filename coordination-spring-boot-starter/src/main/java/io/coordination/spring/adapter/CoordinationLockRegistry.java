@@ -1,0 +1,184 @@
+package io.coordination.spring.adapter;
+
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseLostException;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ConcurrentModificationException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.integration.support.locks.DistributedLock;
+import org.springframework.integration.support.locks.ExpirableLockRegistry;
+import org.springframework.integration.support.locks.RenewableLockRegistry;
+import org.springframework.scheduling.TaskScheduler;
+
+/**
+ * Keeps the locks of Spring Integration as leases. As in its own distributed registries, a lock belongs to a thread, is reentrant, and has
+ * no conditions. The time to live is the maximum hold; it begins anew with each entry and renewal. Safe for any thread.
+ */
+public class CoordinationLockRegistry
+        implements ExpirableLockRegistry<DistributedLock>, RenewableLockRegistry<DistributedLock> {
+    private record Owner(Resource resource, Thread thread) {}
+
+    private record Held(Lease lease, int entries) {}
+
+    private final Supplier<DistributedLockManager> locks;
+    private final String name;
+    private final Map<Owner, Held> held = new ConcurrentHashMap<>();
+    private volatile boolean renewsItself;
+
+    /** @param name of the locks in settings and meters; registries with the same one share their locks */
+    public CoordinationLockRegistry(DistributedLockManager locks, String name) {
+        this(name, () -> locks);
+    }
+
+    CoordinationLockRegistry(String name, Supplier<DistributedLockManager> locks) {
+        this.locks = locks;
+        this.name = Resource.named(name).name();
+    }
+
+    /** @param key a text, a UUID, a number or an enum constant */
+    @Override
+    public DistributedLock obtain(Object key) {
+        return new LeasedLock(this, resource(key));
+    }
+
+    /** {@return the lease with which the calling thread holds a key} It has the fencing token. */
+    public Optional<Lease> lease(Object key) {
+        return Optional.ofNullable(held.get(new Owner(resource(key), Thread.currentThread())))
+                .map(Held::lease);
+    }
+
+    @Override
+    public void renewLock(Object key) {
+        renew(resource(key), null);
+    }
+
+    @Override
+    public void renewLock(Object key, Duration ttl) {
+        renew(resource(key), ttl);
+    }
+
+    /** Locks have no time to live from now on. The scheduler is not needed: leases renew themselves. */
+    @Override
+    public void setRenewalTaskScheduler(TaskScheduler scheduler) {
+        renewsItself = true;
+    }
+
+    /** Has nothing to do: only held locks take memory. */
+    @Override
+    public void expireUnusedOlderThan(long age) {}
+
+    private Resource resource(Object key) {
+        if (!(key instanceof CharSequence || key instanceof UUID || key instanceof Number || key instanceof Enum)) {
+            throw new IllegalArgumentException("The key of a lock in \"" + name + "\" is a "
+                    + key.getClass().getName()
+                    + ", whose text may differ between instances. Use a text, a UUID or a number.");
+        }
+        String text = key instanceof Enum<?> constant ? constant.name() : key.toString();
+        try {
+            return Resource.of(name, text);
+        } catch (IllegalArgumentException tooLongOrUnprintable) {
+            return Resource.of(
+                    name,
+                    UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8))
+                            .toString());
+        }
+    }
+
+    private Duration maximumHold(Resource resource, @Nullable Duration ttl) {
+        return renewsItself
+                ? LockOptions.LONGEST
+                : ttl == null ? locks.get().optionsFor(resource).maximumHold() : bounded(ttl);
+    }
+
+    private static Duration bounded(Duration time) {
+        return time.isNegative() ? Duration.ZERO : time.compareTo(LockOptions.LONGEST) > 0 ? LockOptions.LONGEST : time;
+    }
+
+    /** A thread that enters a lock whose lease was lost is refused, and holds it no more. */
+    private boolean enter(Resource resource, Duration wait, @Nullable Duration ttl) throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        Owner owner = new Owner(resource, Thread.currentThread());
+        Held before = held.get(owner);
+        if (before == null) {
+            Optional<Lease> lease = locks.get()
+                    .tryAcquire(
+                            resource,
+                            locks.get()
+                                    .optionsFor(resource)
+                                    .withWaitAtMost(bounded(wait))
+                                    .withMaximumHold(maximumHold(resource, ttl))
+                                    .withRenew(true));
+            lease.ifPresent(taken -> held.put(owner, new Held(taken, 1)));
+            return lease.isPresent();
+        }
+        try {
+            before.lease.holdFor(Duration.ZERO, maximumHold(resource, ttl));
+        } catch (LeaseLostException lost) {
+            held.remove(owner);
+            return false;
+        }
+        held.put(owner, new Held(before.lease, before.entries + 1));
+        return true;
+    }
+
+    private void renew(Resource resource, @Nullable Duration ttl) {
+        Owner owner = new Owner(resource, Thread.currentThread());
+        try {
+            heldBy(owner).lease.holdFor(Duration.ZERO, maximumHold(resource, ttl));
+        } catch (LeaseLostException lost) {
+            throw new IllegalStateException(lost.getMessage(), lost);
+        }
+    }
+
+    private void leave(Resource resource) {
+        Owner owner = new Owner(resource, Thread.currentThread());
+        Held before = heldBy(owner);
+        if (before.entries > 1) {
+            held.put(owner, new Held(before.lease, before.entries - 1));
+            return;
+        }
+        held.remove(owner);
+        try (Lease lease = before.lease) {
+            lease.ensureHeld();
+        } catch (LeaseLostException lost) {
+            throw new ConcurrentModificationException(lost.getMessage(), lost);
+        }
+    }
+
+    private Held heldBy(Owner owner) {
+        Held found = held.get(owner);
+        if (found == null) {
+            throw new IllegalMonitorStateException(
+                    "This thread does not hold the lock " + owner.resource + ". Use the thread that has locked it.");
+        }
+        return found;
+    }
+
+    private record LeasedLock(CoordinationLockRegistry registry, Resource resource) implements TimedLock {
+        @Override
+        public boolean enter(Duration wait, @Nullable Duration ttl) throws InterruptedException {
+            return registry.enter(resource, wait, ttl);
+        }
+
+        @Override
+        public void unlock() {
+            registry.leave(resource);
+        }
+
+        @Override
+        public String toString() {
+            return resource.toString();
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package io.coordination.spring.adapter;
+
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.LockOptions;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.integration.support.locks.DefaultLockRegistry;
+import org.springframework.integration.support.locks.DistributedLock;
+import org.springframework.integration.support.locks.ExpirableLockRegistry;
+import org.springframework.integration.support.locks.LockRegistry;
+import org.springframework.integration.support.locks.PassThruLockRegistry;
+import org.springframework.integration.support.locks.RenewableLockRegistry;
+import org.springframework.scheduling.TaskScheduler;
+
+/** Takes the lease, and then the lock of the former registry. */
+final class SideBySideRegistry extends CoordinationLockRegistry {
+    private final LockRegistry<?> former;
+
+    private SideBySideRegistry(String name, Supplier<DistributedLockManager> locks, LockRegistry<?> former) {
+        super(name, locks);
+        this.former = former;
+    }
+
+    /** Returns the bean if it is no distributed registry of another kind. */
+    static Object beside(Object bean, String name, Supplier<DistributedLockManager> locks) {
+        boolean stays = bean instanceof CoordinationLockRegistry
+                || bean instanceof DefaultLockRegistry
+                || bean instanceof PassThruLockRegistry;
+        return !stays && bean instanceof LockRegistry<?> former ? new SideBySideRegistry(name, locks, former) : bean;
+    }
+
+    @Override
+    public DistributedLock obtain(Object key) {
+        return new Both(super.obtain(key), former.obtain(key));
+    }
+
+    @Override
+    public void renewLock(Object key) {
+        if (former instanceof RenewableLockRegistry<?> renewable) {
+            renewable.renewLock(key);
+        }
+        super.renewLock(key, LockOptions.LONGEST);
+    }
+
+    @Override
+    public void renewLock(Object key, Duration ttl) {
+        if (former instanceof RenewableLockRegistry<?> renewable) {
+            renewable.renewLock(key, ttl);
+        }
+        super.renewLock(key, LockOptions.LONGEST);
+    }
+
+    @Override
+    public void setRenewalTaskScheduler(TaskScheduler scheduler) {
+        if (former instanceof RenewableLockRegistry<?> renewable) {
+            renewable.setRenewalTaskScheduler(scheduler);
+        }
+    }
+
+    @Override
+    public void expireUnusedOlderThan(long age) {
+        if (former instanceof ExpirableLockRegistry<?> expirable) {
+            expirable.expireUnusedOlderThan(age);
+        }
+    }
+
+    /** The lease has no time to live, as the former registry may renew its lock by itself. */
+    private record Both(DistributedLock lease, Lock former) implements TimedLock {
+        @Override
+        public boolean enter(Duration wait, @Nullable Duration ttl) throws InterruptedException {
+            long start = System.nanoTime();
+            if (!lease.tryLock(wait, LockOptions.LONGEST)) {
+                return false;
+            }
+            boolean hasBoth = false;
+            try {
+                Duration left = Duration.ofMillis(
+                        Math.max(0, wait.minusNanos(System.nanoTime() - start).toMillis()));
+                hasBoth = ttl != null && former instanceof DistributedLock timed
+                        ? timed.tryLock(left, ttl)
+                        : former.tryLock(left.toMillis(), TimeUnit.MILLISECONDS);
+                return hasBoth;
+            } finally {
+                if (!hasBoth) {
+                    lease.unlock();
+                }
+            }
+        }
+
+        @Override
+        public void unlock() {
+            try {
+                former.unlock();
+            } finally {
+                lease.unlock();
+            }
+        }
+    }
+}

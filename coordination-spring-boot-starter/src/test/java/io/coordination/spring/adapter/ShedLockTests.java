@@ -1,0 +1,158 @@
+package io.coordination.spring.adapter;
+
+import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.jdbc.CopiesOnAStore;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.FencingToken;
+import io.coordination.lock.LockManagerBuilder;
+import io.coordination.test.VirtualTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import net.javacrumbs.shedlock.core.LockAssert;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.LockExtender;
+import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.core.SimpleLock;
+import net.javacrumbs.shedlock.provider.jdbctemplate.JdbcTemplateLockProvider;
+import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
+import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+class ShedLockTests {
+    @RegisterExtension
+    final CopiesOnAStore copies = new CopiesOnAStore();
+
+    private final VirtualTime time = new VirtualTime();
+    private final DistributedLockManager locks =
+            new LockManagerBuilder().timeSource(time).scheduler(time).build();
+    private final CoordinationLockProvider provider = new CoordinationLockProvider(locks);
+
+    /** An application that was written for ShedLock. */
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    @EnableSchedulerLock(defaultLockAtMostFor = "1m")
+    static class Invoices {
+        @SchedulerLock(name = "invoices")
+        public void send(Runnable work) {
+            LockAssert.assertLocked();
+            LockExtender.extendActiveLock(Duration.ofMinutes(2), Duration.ZERO);
+            work.run();
+        }
+    }
+
+    static class Before {
+        @Bean
+        LockProvider lockProvider(JdbcTemplate jdbc) {
+            jdbc.execute(
+                    "create table if not exists shedlock (name varchar(64) primary key, lock_until timestamp, locked_at timestamp, locked_by varchar(255))");
+            return new JdbcTemplateLockProvider(jdbc);
+        }
+    }
+
+    static class After {
+        @Bean
+        LockProvider lockProvider(DistributedLockManager locks) {
+            return new CoordinationLockProvider(locks);
+        }
+    }
+
+    private Invoices start(String store, Class<?> bean, String... arguments) {
+        return copies.start(store, List.of(Invoices.class, bean), arguments).getBean(Invoices.class);
+    }
+
+    private static void assertApart(Invoices one, Invoices other) {
+        for (List<Invoices> pair : List.of(List.of(one, other), List.of(other, one))) {
+            List<String> ran = new ArrayList<>();
+            eventually(() -> {
+                pair.get(0).send(() -> {
+                    ran.add("first");
+                    CompletableFuture.runAsync(() -> pair.get(1).send(() -> ran.add("second")))
+                            .join();
+                });
+                assertThat(ran).isNotEmpty();
+            });
+            assertThat(ran).containsExactly("first");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"H2", "POSTGRESQL", "REDIS"})
+    void aJobRunsOnOneInstanceAtATime(String store) {
+        assertApart(start(store, After.class), start(store, After.class));
+    }
+
+    @Test
+    void sideBySideAnInstanceExcludesTheReleaseBeforeAndTheOneAfter() {
+        Invoices both = start("POSTGRESQL", Before.class, "--coordination.side-by-side=true");
+        assertApart(start("POSTGRESQL", Before.class), both);
+        assertApart(both, start("POSTGRESQL", After.class));
+    }
+
+    @Test
+    void aDecoratorOfAnotherBeanTakesOneLease() {
+        SideBySide beans = new SideBySide(() -> locks);
+        LockProvider inner = times -> Optional.of(() -> {});
+        LockProvider outer = ((LockProvider) beans.postProcessAfterInitialization(inner, "inner"))::lock;
+        assertThat(((LockProvider) beans.postProcessAfterInitialization(outer, "outer")).lock(minutes(0, 1)))
+                .isPresent();
+        assertThat(provider.lock(minutes(0, 1))).isEmpty();
+    }
+
+    private static LockConfiguration minutes(int atLeast, int atMost) {
+        return new LockConfiguration(Instant.now(), "job", Duration.ofMinutes(atMost), Duration.ofMinutes(atLeast));
+    }
+
+    private void assertFreeAfter(int minutes) {
+        time.advance(Duration.ofMinutes(minutes).minusSeconds(1));
+        assertThat(provider.lock(minutes(0, 1))).isEmpty();
+        time.advance(Duration.ofSeconds(2));
+        assertThat(provider.lock(minutes(0, 1))).isPresent();
+    }
+
+    @Test
+    void aLockIsKeptAtLeastForItsTime() {
+        provider.lock(minutes(5, 60)).orElseThrow().unlock();
+        assertFreeAfter(5);
+    }
+
+    @Test
+    void aLockEndsAtItsTimeAndCannotBeExtendedThen() {
+        SimpleLock late = provider.lock(minutes(0, 60)).orElseThrow();
+        FencingToken token = provider.lease("job").orElseThrow().token();
+        assertFreeAfter(60);
+        assertThat(late.extend(Duration.ofHours(1), Duration.ZERO)).isEmpty();
+        assertThat(provider.lease("job").orElseThrow().token()).isGreaterThan(token);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 30})
+    void anExtensionCountsFromNow(int minutes) {
+        SimpleLock lock = provider.lock(minutes(0, 10)).orElseThrow();
+        time.advance(Duration.ofMinutes(4));
+        assertThat(lock.extend(Duration.ofMinutes(minutes), Duration.ZERO)).isPresent();
+        assertFreeAfter(minutes);
+    }
+
+    @Test
+    void anExtensionReplacesTheMinimum() {
+        provider.lock(minutes(9, 10))
+                .orElseThrow()
+                .extend(Duration.ofMinutes(10), Duration.ofMinutes(2))
+                .orElseThrow()
+                .unlock();
+        assertFreeAfter(2);
+    }
+}

@@ -1,0 +1,267 @@
+package io.coordination.spring.adapter;
+
+import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coordination.jdbc.CopiesOnAStore;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.LockManagerBuilder;
+import io.coordination.lock.Resource;
+import io.coordination.test.VirtualTime;
+import java.time.Duration;
+import java.util.ConcurrentModificationException;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.Lock;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.integration.channel.QueueChannel;
+import org.springframework.integration.config.EnableIntegration;
+import org.springframework.integration.dsl.IntegrationFlow;
+import org.springframework.integration.endpoint.AbstractEndpoint;
+import org.springframework.integration.jdbc.lock.DefaultLockRepository;
+import org.springframework.integration.jdbc.lock.JdbcLockRegistry;
+import org.springframework.integration.leader.DefaultCandidate;
+import org.springframework.integration.leader.event.AbstractLeaderEvent;
+import org.springframework.integration.store.SimpleMessageStore;
+import org.springframework.integration.support.MessageBuilder;
+import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
+import org.springframework.integration.support.locks.DistributedLock;
+import org.springframework.integration.support.locks.LockRegistry;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+import org.springframework.messaging.MessageChannel;
+import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
+
+@SuppressWarnings("LockNotBeforeTry") // Locks are left to expire on purpose
+class SpringIntegrationTests {
+    @RegisterExtension
+    final CopiesOnAStore copies = new CopiesOnAStore();
+
+    private final VirtualTime time = new VirtualTime();
+    private final CoordinationLockRegistry registry = new CoordinationLockRegistry(
+            new LockManagerBuilder().timeSource(time).scheduler(time).build(), "orders");
+    private final DistributedLock lock = registry.obtain("7");
+
+    /** An application that was written for Spring Integration. */
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    @EnableIntegration
+    static class Orders {
+        static final SimpleMessageStore PARTS = new SimpleMessageStore();
+        static final SimpleMessageStore SORTED = new SimpleMessageStore();
+        static final QueueChannel WHOLE = new QueueChannel();
+        final List<String> events = new CopyOnWriteArrayList<>();
+
+        @Bean
+        IntegrationFlow parts(LockRegistry<?> locks) {
+            return flow -> flow.resequence(each ->
+                            each.lockRegistry(locks).messageStore(SORTED).releasePartialSequences(true))
+                    .aggregate(each -> each.lockRegistry(locks).messageStore(PARTS))
+                    .handle(message -> WHOLE.send(message));
+        }
+
+        @Bean
+        IntegrationFlow leaderOnly() {
+            return flow -> flow.bridge(each -> each.id("poller").role("polling").autoStartup(false))
+                    .nullChannel();
+        }
+
+        @Bean
+        LockRegistryLeaderInitiator initiator(LockRegistry<?> locks) {
+            var initiator = new LockRegistryLeaderInitiator(
+                    locks, new DefaultCandidate(UUID.randomUUID().toString(), "polling"));
+            initiator.setPublishFailedEvents(true);
+            return initiator;
+        }
+
+        @EventListener
+        void on(AbstractLeaderEvent event) {
+            events.add(
+                    event.getClass().getSimpleName() + " " + event.getContext().getRole());
+        }
+    }
+
+    static class Before {
+        @Bean
+        DefaultLockRepository repository(DataSource database) {
+            var schema = new ResourceDatabasePopulator(
+                    new ClassPathResource("org/springframework/integration/jdbc/schema-postgresql.sql"));
+            schema.setContinueOnError(true);
+            schema.execute(database);
+            return new DefaultLockRepository(database);
+        }
+
+        @Bean
+        LockRegistry<?> orderLocks(DefaultLockRepository repository) {
+            return new JdbcLockRegistry(repository);
+        }
+    }
+
+    static class After {
+        @Bean
+        LockRegistry<?> orderLocks(DistributedLockManager locks) {
+            return new CoordinationLockRegistry(locks, "orderLocks");
+        }
+    }
+
+    private ConfigurableApplicationContext start(String store, Class<?> bean, String... arguments) {
+        return copies.start(store, List.of(Orders.class, bean), arguments);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"POSTGRESQL", "REDIS"})
+    void aResequencerAndAnAggregatorWorkAcrossInstances(String store) {
+        var both = List.of(start(store, After.class), start(store, After.class));
+        IntStream.range(0, 2)
+                .mapToObj(which -> CompletableFuture.runAsync(() -> {
+                    for (int part = 1 + which; part <= 100; part += 2) {
+                        both.get(which)
+                                .getBean("parts.input", MessageChannel.class)
+                                .send(MessageBuilder.withPayload(part)
+                                        .setCorrelationId(store)
+                                        .setSequenceNumber(part)
+                                        .setSequenceSize(100)
+                                        .build());
+                    }
+                }))
+                .toList()
+                .forEach(CompletableFuture::join);
+        assertThat(Orders.WHOLE.clear())
+                .singleElement()
+                .satisfies(whole -> assertThat(whole.getPayload())
+                        .isEqualTo(IntStream.rangeClosed(1, 100).boxed().toList()));
+    }
+
+    @Test
+    void endpointsFollowTheLeaderThroughAYieldALossAndAStop() {
+        var first = start("H2", After.class);
+        awaitLeader(first);
+        var second = start("H2", After.class);
+        eventually(
+                () -> assertThat(second.getBean(Orders.class).events).contains("OnFailedToAcquireMutexEvent polling"));
+        first.getBean(LockRegistryLeaderInitiator.class).getContext().yield();
+        eventually(() -> assertThat(first.getBean(Orders.class).events)
+                .containsSubsequence("OnGrantedEvent polling", "OnRevokedEvent polling"));
+        copies.running.remove(0).close();
+        awaitLeader(second);
+        second.getBean(DistributedLockManager.class)
+                .revoke(Resource.of("orderLocks", "polling"))
+                .orElseThrow();
+        eventually(() -> assertThat(second.getBean(Orders.class).events)
+                .containsSubsequence("OnRevokedEvent polling", "OnGrantedEvent polling"));
+    }
+
+    private void awaitLeader(ConfigurableApplicationContext leader) {
+        eventually(() -> assertThat(copies.running)
+                .filteredOn(each -> each.getBean(LockRegistryLeaderInitiator.class)
+                                .getContext()
+                                .isLeader()
+                        && each.getBean("poller", AbstractEndpoint.class).isRunning())
+                .containsExactly(leader));
+    }
+
+    @Test
+    void sideBySideAnInstanceExcludesTheReleaseBeforeAndTheOneAfter() throws InterruptedException {
+        LockRegistry<?> both = start("POSTGRESQL", Before.class, "--coordination.side-by-side=true")
+                .getBean(LockRegistry.class);
+        for (Class<?> release : List.of(Before.class, After.class)) {
+            LockRegistry<?> other = start("POSTGRESQL", release).getBean(LockRegistry.class);
+            assertThat((boolean) both.executeLocked("7", () -> {
+                        return isFree(other.obtain("7"));
+                    }))
+                    .isFalse();
+            assertThat((boolean) other.executeLocked("7", () -> {
+                        return isFree(both.obtain("7"));
+                    }))
+                    .isFalse();
+        }
+    }
+
+    private static boolean isFree(Lock lock) {
+        return CompletableFuture.supplyAsync(() -> {
+                    boolean taken = lock.tryLock();
+                    if (taken) {
+                        lock.unlock();
+                    }
+                    return taken;
+                })
+                .join();
+    }
+
+    @Test
+    void aLockIsReentrantAndBelongsToItsThreadAndKey() {
+        lock.lock();
+        registry.obtain("7").lock();
+        lock.unlock();
+        registry.expireUnusedOlderThan(0);
+        assertThat(isFree(lock)).isFalse();
+        assertThat(isFree(registry.obtain("8\n".repeat(500)))).isTrue();
+        assertThat(registry.lease("7")).isPresent();
+        assertThatThrownBy(CompletableFuture.runAsync(lock::unlock)::join)
+                .hasCauseInstanceOf(IllegalMonitorStateException.class);
+        lock.unlock();
+        assertThat(isFree(lock)).isTrue();
+    }
+
+    @Test
+    void executeLockedPassesExceptionsOnAndTimesOut() {
+        assertThatThrownBy(() -> registry.executeLocked("7", () -> {
+                    Integer.parseInt("x");
+                }))
+                .isInstanceOf(NumberFormatException.class);
+        assertThat(isFree(lock)).isTrue();
+        CompletableFuture.runAsync(lock::lock).join();
+        assertThatThrownBy(() -> registry.executeLocked("7", Duration.ZERO, () -> {}))
+                .isInstanceOf(TimeoutException.class);
+    }
+
+    @Test
+    void aLockEndsWithItsTimeToLiveUnlessItIsRenewed() {
+        lock.lock(Duration.ofSeconds(10));
+        time.advance(Duration.ofSeconds(9));
+        registry.renewLock("7", Duration.ofHours(1));
+        time.advance(Duration.ofMinutes(59));
+        assertThat(isFree(lock)).isFalse();
+        time.advance(Duration.ofMinutes(2));
+        assertThat(isFree(lock)).isTrue();
+        assertThatIllegalStateException().isThrownBy(() -> registry.renewLock("7"));
+        assertThatThrownBy(lock::unlock).isInstanceOf(ConcurrentModificationException.class);
+    }
+
+    @Test
+    void withASchedulerItIsRenewedByItself() throws InterruptedException {
+        registry.setRenewalTaskScheduler(new SimpleAsyncTaskScheduler());
+        assertThat(lock.tryLock(Duration.ZERO, Duration.ofSeconds(1))).isTrue();
+        time.advance(Duration.ofHours(1));
+        assertThat(isFree(lock)).isFalse();
+    }
+
+    @Test
+    void onlyInterruptibleCallsEndByAnInterrupt() {
+        Thread.currentThread().interrupt();
+        lock.lock();
+        assertThatThrownBy(lock::lockInterruptibly).isInstanceOf(InterruptedException.class);
+    }
+
+    @Test
+    void conditionsAndKeysWithoutAStableTextAreRefused() {
+        assertThatThrownBy(lock::newCondition).isInstanceOf(UnsupportedOperationException.class);
+        assertThatIllegalArgumentException().isThrownBy(() -> registry.obtain(new Object()));
+    }
+}
