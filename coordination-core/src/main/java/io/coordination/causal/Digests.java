@@ -82,7 +82,7 @@ final class Digests {
             RemoteProcess sender = processes.remotes.get(progress.process());
             SenderLog log = processes.log(progress.process());
             if (sender != null && log != null && sender != from && sender.linked) {
-                sendBy(sender, progress.handled() > 0 && progress.handled() <= log.urgent ? now : now + SOON);
+                sendBy(sender, progress.handled() > 0 && progress.handled() <= log.urgent ? now : now + soon());
             }
         }
     }

@@ -4,6 +4,7 @@ import io.coordination.ProcessId;
 import io.coordination.time.Moment;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,6 +27,9 @@ final class Membership {
     private final Map<String, Peer> peers = new TreeMap<>();
     private final Map<String, LinkRunner> links = new ConcurrentHashMap<>();
     private final int listed;
+
+    /** Routes to discovered processes whose handshake has just begun, the oldest first. */
+    private final List<Route> recent = new ArrayList<>();
 
     /** @param dialsAll whether no node can dial this process */
     Membership(String self, Map<String, URI> members, boolean dialsAll, Consumer<? super MemberChange> changes) {
@@ -85,6 +89,7 @@ final class Membership {
         }
         Member before = peer.member(null);
         peer.linked(link, process);
+        recent.removeIf(route -> route.node.equals(process.nodeId()));
         links.put(peer.node, link);
         tellChange(peer, before);
         return former;
@@ -139,11 +144,28 @@ final class Membership {
                 peer.routesToTry().filter(route -> route.dialAt <= now.nanos()).forEach(toDial::add);
             }
         }
-        toDial.forEach(route -> route.isDialing = true);
-        return toDial;
+        return pace(toDial, now);
+    }
+
+    /** Processes that all start at once would otherwise begin more handshakes than they finish in time. */
+    private List<Route> pace(List<Route> due, Moment now) {
+        recent.removeIf(route -> !route.isDialing || route.dialAt + LinkLimits.SLOW_DIAL.toNanos() <= now.nanos());
+        boolean isPaced = listed == 0 && peers.size() > LinkLimits.MOST_UNPACED;
+        List<Route> dialed = due.stream()
+                .sorted(Comparator.comparing(Route::isThroughStore).reversed().thenComparingLong(route -> route.dialAt))
+                .limit(isPaced ? LinkLimits.DIALS_AT_ONCE - recent.size() : Integer.MAX_VALUE)
+                .toList();
+        dialed.forEach(route -> Objects.requireNonNull(peers.get(route.node)).dialing(route, now));
+        if (isPaced) {
+            recent.addAll(dialed);
+        }
+        return dialed;
     }
 
     long due() {
+        if (recent.size() == LinkLimits.DIALS_AT_ONCE && recent.stream().allMatch(route -> route.isDialing)) {
+            return recent.get(0).dialAt + LinkLimits.SLOW_DIAL.toNanos();
+        }
         return peers.values().stream()
                 .flatMap(Peer::routesToTry)
                 .mapToLong(route -> route.dialAt)

@@ -1,6 +1,7 @@
 package io.coordination.channel;
 
 import io.coordination.ProcessId;
+import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
 import java.net.URI;
 import java.util.ArrayList;
@@ -75,8 +76,19 @@ final class Peer {
         for (int i = 0; i < routes.size(); i++) {
             Route route = routes.get(i);
             route.dialAt += self.compareTo(node) > 0 ? headStart : 0;
-            route.dialAt += i > 0 && route.isThroughStore() ? storeAfter() : i * LinkLimits.NEXT_ADDRESS.toNanos();
+            route.dialAt = i > 0 && route.isThroughStore()
+                    ? Alarm.NEVER
+                    : route.dialAt + i * LinkLimits.NEXT_ADDRESS.toNanos();
         }
+    }
+
+    /** The time until the store is tried counts from the first attempt at a direct address. */
+    void dialing(Route route, Moment now) {
+        route.isDialing = true;
+        route.dialAt = now.nanos();
+        routes.stream()
+                .filter(store -> store.dialAt == Alarm.NEVER)
+                .forEach(store -> store.dialAt = now.nanos() + storeAfter());
     }
 
     private long storeAfter() {
@@ -105,9 +117,9 @@ final class Peer {
         problem = reason;
         boolean haveAllFailed = routes.stream().allMatch(each -> each.isThroughStore() || each.problem != null);
         for (Route store : routes) {
-            if (store.isThroughStore() && store != route) {
+            if (store.isThroughStore() && store != route && !store.isDialing) {
                 if (isReached) {
-                    store.dialAt = route.dialAt + storeAfter();
+                    store.dialAt = Alarm.NEVER;
                 } else if (isNew && haveAllFailed) {
                     store.dialAt = now.nanos();
                 }

@@ -14,6 +14,15 @@ public interface BlockingLeaseStore {
     /** As {@link LeaseStore#acquire}. Throws if there is no answer. */
     AcquireAnswer acquire(LeaseRequest request) throws Exception;
 
+    /**
+     * Does a {@link #release} and an {@link #acquire} of the same resource in one step, if the ticket holds it and no other waits.
+     *
+     * @return null if it has changed nothing; then the two calls follow
+     */
+    default AcquireAnswer.@Nullable Granted reacquire(Ticket released, LeaseRequest request) throws Exception {
+        return null;
+    }
+
     /** As {@link LeaseStore#renew}. Throws if there is no answer. */
     RenewAnswer renew(LeaseRequest request) throws Exception;
 

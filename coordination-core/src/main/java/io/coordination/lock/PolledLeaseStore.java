@@ -82,6 +82,11 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
     }
 
     @Override
+    public AcquireAnswer.@Nullable Granted reacquire(Ticket released, LeaseRequest request) throws Exception {
+        return store.reacquire(released, request);
+    }
+
+    @Override
     public RenewAnswer renew(LeaseRequest request) throws Exception {
         return store.renew(request);
     }

@@ -6,7 +6,6 @@ import io.coordination.time.Alarm;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -77,7 +76,7 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
     @Override
     public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
         new Call<AcquireAnswer>(
-                        () -> store.acquire(request),
+                        new Acquisition(request),
                         AcquireAnswer.Unknown::new,
                         reply,
                         answer -> answer instanceof AcquireAnswer.Granted,
@@ -94,11 +93,28 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
     @Override
     public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
         Callable<ReleaseAnswer> release = () -> {
-            store.release(resource, ticket);
+            if (!releaseWithNext(resource, ticket)) {
+                store.release(resource, ticket);
+            }
             return new ReleaseAnswer.Released();
         };
         new Call<ReleaseAnswer>(release, ReleaseAnswer.Unknown::new, reply, answer -> false, true)
                 .on(call -> runInOrder(resource, call));
+    }
+
+    /** Saves a trip to the store if the next call for the resource is an acquisition. */
+    private boolean releaseWithNext(Resource resource, Ticket ticket) throws Exception {
+        Queue<Runnable> queue = following.get(resource);
+        if (queue != null
+                && queue.peek() instanceof Call<?> next
+                && !next.isAnswered()
+                && next.work instanceof Acquisition acquisition) {
+            acquisition.granted = store.reacquire(ticket, acquisition.request);
+            // A grant is told also if the call has run out of time meanwhile
+            next.isDoneLate = acquisition.granted != null;
+            return next.isDoneLate;
+        }
+        return false;
     }
 
     /** {@return what went wrong with the latest call; null if it was answered} */
@@ -152,7 +168,7 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
 
     /** Runs a call when those for the same resource that came before it have ended, which mostly is at once. */
     private void runInOrder(Resource resource, Runnable call) {
-        Queue<Runnable> first = new ArrayDeque<>(1);
+        Queue<Runnable> first = new ConcurrentLinkedQueue<>();
         Queue<Runnable> open = following.compute(resource, (same, queue) -> {
             if (queue != null) {
                 queue.add(call);
@@ -202,14 +218,30 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
         return next[0];
     }
 
+    private final class Acquisition implements Callable<AcquireAnswer> {
+        private final LeaseRequest request;
+
+        /** The answer that came with the release before it; null if none did. */
+        private @Nullable AcquireAnswer granted;
+
+        Acquisition(LeaseRequest request) {
+            this.request = request;
+        }
+
+        @Override
+        public AcquireAnswer call() throws Exception {
+            return granted != null ? granted : store.acquire(request);
+        }
+    }
+
     /** One call, answered by its thread or by the timer. */
-    private final class Call<A> {
+    private final class Call<A> implements Runnable {
 
         private final Callable<A> work;
         private final Function<Throwable, A> unknown;
         private final Consumer<? super A> reply;
         private final Predicate<A> isToldLate;
-        private final boolean isDoneLate;
+        private boolean isDoneLate;
         private final AtomicBoolean isAnswered = new AtomicBoolean();
         final long deadline = time.nanos() + patience.toNanos();
 
@@ -237,7 +269,7 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
             unanswered.add(this);
             alarm.ringNoLaterThan(deadline);
             try {
-                threads.execute(this::run);
+                threads.execute(this);
             } catch (RejectedExecutionException full) {
                 fail(new RejectedExecutionException(
                         "More than " + MOST_WAITING + " calls wait for the store, or it is closed.", full));
@@ -248,7 +280,8 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
             return isAnswered.get();
         }
 
-        private void run() {
+        @Override
+        public void run() {
             if (isAnswered.get() && !isDoneLate) {
                 return;
             }

@@ -89,6 +89,12 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     }
 
     @Override
+    public AcquireAnswer.@Nullable Granted reacquire(Ticket released, LeaseRequest request) throws SQLException {
+        long base = run(jdbc -> sql(jdbc).retake(jdbc, table, released, request));
+        return base == 0 ? null : new AcquireAnswer.Granted(base, request.sentAt(), wakeUps == null);
+    }
+
+    @Override
     public RenewAnswer renew(LeaseRequest request) throws SQLException {
         return run(jdbc -> {
             String id = sql(jdbc).id(request.resource());

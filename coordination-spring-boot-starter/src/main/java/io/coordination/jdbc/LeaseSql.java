@@ -2,6 +2,7 @@ package io.coordination.jdbc;
 
 import io.coordination.lock.LeaseRequest;
 import io.coordination.lock.Resource;
+import io.coordination.lock.Ticket;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -104,6 +105,33 @@ record LeaseSql(
         return granted == 0
                 ? Objects.requireNonNull(jdbc.queryForObject(look, LeaseRow::read, id))
                 : new LeaseRow(ticket, request.holder().thread(), granted / 2, lease, "", granted % 2 == 1);
+    }
+
+    /** {@return the token base; 0 if the released ticket does not hold the lock, or another one waits} */
+    long retake(JdbcOperations jdbc, LockTable table, Ticket released, LeaseRequest request) {
+        Database database = format.database();
+        String update = "update " + table.name() + " set owner = ?, ticket = ?, thread = ?, lease_until = " + now
+                + " + ?, token_base = " + (database.isMariaDbOrMySql() ? "last_insert_id" : "")
+                + "(greatest(token_base + 1, " + now
+                + ")) where id = ? and owner = ? and next_ticket = 0 and others_wait = 0";
+        Object[] values = {
+            request.ticket().toString(),
+            request.ticket().micros(),
+            format.fit(printable(request.holder().thread())),
+            micros(request.lease()),
+            id(request.resource()),
+            released.toString()
+        };
+        if (database.isMariaDbOrMySql()) {
+            return Database.lastInsertId(jdbc, update, values);
+        }
+        List<Long> base = jdbc.query(
+                database.isH2()
+                        ? "select token_base from final table (" + update + ")"
+                        : update + " returning token_base",
+                (row, number) -> row.getLong(1),
+                values);
+        return base.isEmpty() ? 0 : base.get(0);
     }
 
     static long micros(Duration duration) {

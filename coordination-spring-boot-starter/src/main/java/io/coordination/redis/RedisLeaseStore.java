@@ -30,6 +30,7 @@ public final class RedisLeaseStore implements BlockingLeaseStore, AutoCloseable 
     private static final int SEEN_AT_A_TIME = 1_000;
 
     private static final Script ACQUIRE = Script.read("acquire");
+    private static final Script REACQUIRE = Script.read("reacquire");
     private static final Script RENEW = Script.read("renew");
     private static final Script RELEASE = Script.read("release");
     private static final Script FREE = Script.read("free");
@@ -92,6 +93,22 @@ public final class RedisLeaseStore implements BlockingLeaseStore, AutoCloseable 
                     + resource + ", which was given back. See coordination.redis.wait-replicas.");
         }
         return new AcquireAnswer.Granted(number(answer.get(1)), request.sentAt(), isYes(answer.get(2)));
+    }
+
+    @Override
+    public AcquireAnswer.@Nullable Granted reacquire(Ticket released, LeaseRequest request) {
+        if (replicated != null) {
+            return null;
+        }
+        long base = number(run(
+                        REACQUIRE,
+                        request.resource(),
+                        released.toString(),
+                        request.ticket().toString(),
+                        request.holder().thread(),
+                        micros(request.lease()))
+                .get(0));
+        return base == 0 ? null : new AcquireAnswer.Granted(base, request.sentAt(), false);
     }
 
     @Override

@@ -17,6 +17,7 @@ public final class DirectLinks implements DirectTransport {
 
     private final @Nullable StompTransport transport;
     private final @Nullable String advertised;
+    private final MachineAddresses machine = MachineAddresses.find();
     private volatile List<URI> addresses = List.of();
 
     /**
@@ -57,7 +58,7 @@ public final class DirectLinks implements DirectTransport {
                 ? List.of(given.getHost())
                 : bound != null && !bound.isAnyLocalAddress()
                         ? List.of(MachineAddresses.host(bound))
-                        : MachineAddresses.find().toRegister();
+                        : machine.toRegister();
         int port = given != null && given.getPort() > 0 ? given.getPort() : transport.port();
         String scheme = transport.settings.tls() == null ? "ws://" : "wss://";
         addresses = hosts.stream()
@@ -73,7 +74,7 @@ public final class DirectLinks implements DirectTransport {
 
     @Override
     public List<URI> toDial(List<URI> registered) {
-        return transport == null ? List.of() : MachineAddresses.find().toDial(registered);
+        return transport == null ? List.of() : machine.toDial(registered);
     }
 
     @Override

@@ -39,7 +39,7 @@ public final class CopiesSuite {
         Quiet.please();
         Page page = new Page("Identical copies");
         page.paragraph(
-                "All copies are in one JVM, without Spring, each with connections of its own to a server on this machine. Each figure is of one trial. Messages have 100 bytes.");
+                "All copies are in one JVM, without Spring, each with connections of its own to a server on this machine. Each figure is of one trial, but 50 copies start three times: the first time their code is not compiled yet. Messages have 100 bytes.");
         try (Postgres postgres = new Postgres()) {
             new ResourceDatabasePopulator(new ClassPathResource(LockTable.SCRIPT)).execute(postgres.pool());
             measure("PostgreSQL", self -> Copy.Access.of(postgres, self));
@@ -110,21 +110,23 @@ public final class CopiesSuite {
     }
 
     private void many(String setting, Supplier<Copy> next) throws InterruptedException {
-        List<Copy> all = Stream.generate(next).limit(MANY).toList();
+        List<Double> times = new ArrayList<>();
+        for (int round = 0; round < 3; round++) {
+            closeAll();
+            List<Copy> all = Stream.generate(next).limit(MANY).toList();
+            times.add(seconds(
+                    () -> all.forEach(Copy::start),
+                    copy -> copy.members(member -> member.linked() != null && member.detour() == null) == MANY - 1));
+        }
         goals.atMost(
-                setting + "seconds until 50 copies that start at once are all linked directly",
-                10,
-                one(seconds(
-                        () -> all.forEach(Copy::start),
-                        copy -> copy.members(member -> member.linked() != null && member.detour() == null)
-                                == MANY - 1)));
+                setting + "seconds until 50 copies that start at once are all linked directly", 10, Spread.of(times));
         TimeUnit.SECONDS.sleep(3);
-        all.forEach(copy -> copy.statements.reset());
+        copies.forEach(copy -> copy.statements.reset());
         TimeUnit.SECONDS.sleep(IDLE_SECONDS);
         goals.atMost(
                 setting + "statements a second of 50 idle copies",
                 10,
-                one(all.stream()
+                one(copies.stream()
                                 .mapToDouble(copy -> copy.statements.doubleValue())
                                 .sum()
                         / IDLE_SECONDS));

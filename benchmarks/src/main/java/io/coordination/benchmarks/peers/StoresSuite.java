@@ -97,6 +97,7 @@ public final class StoresSuite {
                         "Redisson " + Machine.version(Redisson.class)
                                 + ". Each subject has a server of its own on this machine, without replicas; PostgreSQL waits for the disk.",
                         "A lease renews itself, has a token that rises, and is handed over between clients of one instance without the server, for 20 ms or 8 times at most once another instance waits.",
+                        "One client takes the same name again and again. A lease is then mostly released and taken again in one call of the server. A lock that is taken after a pause needs two.",
                         "The lock is given back at once: only the lease's call returns before the server has answered, which is why its second column is shorter."));
         Map<Setting, Map<Subject, List<Counted>>> all = new EnumMap<>(Setting.class);
         for (Subject subject : Subject.values()) {
