@@ -30,7 +30,7 @@ final class LinkLimits {
     /** Since a discovered process was last heard. */
     static final Duration DISCOVERED_GONE_AFTER = Duration.ofSeconds(8);
 
-    /** A process dials so many discovered addresses at once. A dial that takes longer than {@link #SLOW_DIAL} does not count. */
+    /** A process dials so many discovered nodes at once. A dial that takes longer than {@link #SLOW_DIAL} does not count. */
     static final int DIALS_AT_ONCE = 3;
 
     /** Among so few processes all addresses are dialed at once. */

@@ -28,8 +28,8 @@ final class Membership {
     private final Map<String, LinkRunner> links = new ConcurrentHashMap<>();
     private final int listed;
 
-    /** Routes to discovered processes whose handshake has just begun, the oldest first. */
-    private final List<Route> recent = new ArrayList<>();
+    /** Discovered nodes that were dialed a moment ago, with the time until which they count. */
+private final Map<Peer, Long> recent = new HashMap<>();
 
     /** @param dialsAll whether no node can dial this process */
     Membership(String self, Map<String, URI> members, boolean dialsAll, Consumer<? super MemberChange> changes) {
@@ -89,7 +89,7 @@ final class Membership {
         }
         Member before = peer.member(null);
         peer.linked(link, process);
-        recent.removeIf(route -> route.node.equals(process.nodeId()));
+        recent.remove(peer);
         links.put(peer.node, link);
         tellChange(peer, before);
         return former;
@@ -149,24 +149,17 @@ final class Membership {
 
     /** Processes that all start at once would otherwise begin more handshakes than they finish in time. */
     private List<Route> pace(List<Route> due, Moment now) {
-        recent.removeIf(route -> !route.isDialing || route.dialAt + LinkLimits.SLOW_DIAL.toNanos() <= now.nanos());
-        boolean isPaced = listed == 0 && peers.size() > LinkLimits.MOST_UNPACED;
-        List<Route> dialed = due.stream()
-                .sorted(Comparator.comparing(Route::isThroughStore).reversed().thenComparingLong(route -> route.dialAt))
-                .limit(isPaced ? LinkLimits.DIALS_AT_ONCE - recent.size() : Integer.MAX_VALUE)
-                .toList();
-        dialed.forEach(route -> Objects.requireNonNull(peers.get(route.node)).dialing(route, now));
-        if (isPaced) {
-            recent.addAll(dialed);
-        }
-        return dialed;
-    }
+        recent.entrySet().removeIf(each -> !each.getKey().isDialing() || each.getValue() <= now.nanos());
+due.sort(Comparator.comparing(Route::isThroughStore).reversed().thenComparingLong(route -> route.dialAt));
+List<Route> dialed = new ArrayList<>();
+for (Route route : due) { Peer peer = Objects.requireNonNull(peers.get(route.node));
+if (!isBusy() || recent.containsKey(peer)) { recent.putIfAbsent(peer, now.nanos() + LinkLimits.SLOW_DIAL.toNanos()); peer.dialing(route, now); dialed.add(route); } }
+return dialed; }
+
+private boolean isBusy() { return listed == 0 && peers.size() > LinkLimits.MOST_UNPACED && recent.keySet().stream().filter(Peer::isDialing).count() >= LinkLimits.DIALS_AT_ONCE; }
 
     long due() {
-        if (recent.size() == LinkLimits.DIALS_AT_ONCE && recent.stream().allMatch(route -> route.isDialing)) {
-            return recent.get(0).dialAt + LinkLimits.SLOW_DIAL.toNanos();
-        }
-        return peers.values().stream()
+        return (isBusy() ? recent.keySet() : peers.values()).stream()
                 .flatMap(Peer::routesToTry)
                 .mapToLong(route -> route.dialAt)
                 .min()

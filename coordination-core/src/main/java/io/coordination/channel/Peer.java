@@ -101,7 +101,9 @@ final class Peer {
                 .filter(route -> !route.isDialing && (link == null || isThroughStore() && !route.isThroughStore()));
     }
 
-    private boolean isThroughStore() {
+    boolean isDialing() { return routes.stream().anyMatch(route -> route.isDialing); }
+
+private boolean isThroughStore() {
         return link != null && link.rank >= Route.THROUGH_STORE;
     }
 
