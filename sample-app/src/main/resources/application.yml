@@ -78,7 +78,7 @@ management:
   endpoints:
     web:
       exposure:
-        include: health, info, metrics, prometheus, coordination
+        include: health, info, metrics, prometheus, coordination, coordinationpage
 
 ---
 # The instances are listed, unless they are copies that find each other in the store.

@@ -116,6 +116,7 @@ class ArchitectureTests {
             io.coordination.election.NotLeaderException
             io.coordination.election.Phase
             io.coordination.lock.AcquireAnswer
+            io.coordination.lock.Acquisition
             io.coordination.lock.BlockingLeaseStore
             io.coordination.lock.DistributedLockManager
             io.coordination.lock.EndedLease

@@ -58,6 +58,7 @@ class ArchitectureTests {
             io.coordination.spring.adapter.CoordinationLockRegistry
             io.coordination.spring.adapter.SideBySide
             io.coordination.spring.autoconfigure.CoordinationDiscoveryAutoConfiguration
+            io.coordination.spring.autoconfigure.CoordinationPageAutoConfiguration
             io.coordination.spring.autoconfigure.CoordinationWebSocketAutoConfiguration
             io.coordination.spring.autoconfigure.JdbcOutboxAutoConfiguration
             io.coordination.jdbc.LockTable
@@ -140,6 +141,10 @@ class ArchitectureTests {
             io.coordination.spring.method.LockSettings
             io.coordination.spring.method.SubscriberRegistry
             io.coordination.spring.metrics.TurnTimes
+            io.coordination.spring.page.CoordinationPageEndpoint
+            io.coordination.spring.page.OpenTransactions
+            io.coordination.spring.page.PageSettings
+            io.coordination.spring.page.Timeline
             io.coordination.spring.surroundings.LayeredSurroundings
             io.coordination.spring.surroundings.LogKeys
             io.coordination.spring.surroundings.PropagatedContext

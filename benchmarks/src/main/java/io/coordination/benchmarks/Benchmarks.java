@@ -5,6 +5,7 @@ import io.coordination.benchmarks.clock.ClocksSuite;
 import io.coordination.benchmarks.footprint.Footprint;
 import io.coordination.benchmarks.messages.MessagesSuite;
 import io.coordination.benchmarks.operation.OperationsSuite;
+import io.coordination.benchmarks.page.PageSuite;
 import io.coordination.benchmarks.peers.CopiesSuite;
 import io.coordination.benchmarks.peers.FailoverSuite;
 import io.coordination.benchmarks.peers.PeersSuite;
@@ -64,6 +65,7 @@ public final class Benchmarks {
         all.put("messages", () -> new MessagesSuite(rounds, iteration).run());
         all.put("copies", () -> new CopiesSuite().run());
         all.put("browsers", () -> new BrowsersSuite(rounds).run());
+        all.put("page", PageSuite::run);
         all.put("states", () -> new StateSuite(comparison).run());
         all.put("failover", () -> new FailoverSuite(5 * rounds).run());
         return all;

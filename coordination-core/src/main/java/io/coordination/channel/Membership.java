@@ -5,6 +5,7 @@ import io.coordination.time.Moment;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,7 +30,7 @@ final class Membership {
     private final int listed;
 
     /** Discovered nodes that were dialed a moment ago, with the time until which they count. */
-private final Map<Peer, Long> recent = new HashMap<>();
+    private final Map<Peer, Long> recent = new HashMap<>();
 
     /** @param dialsAll whether no node can dial this process */
     Membership(String self, Map<String, URI> members, boolean dialsAll, Consumer<? super MemberChange> changes) {
@@ -150,20 +151,32 @@ private final Map<Peer, Long> recent = new HashMap<>();
     /** Processes that all start at once would otherwise begin more handshakes than they finish in time. */
     private List<Route> pace(List<Route> due, Moment now) {
         recent.entrySet().removeIf(each -> !each.getKey().isDialing() || each.getValue() <= now.nanos());
-due.sort(Comparator.comparing(Route::isThroughStore).reversed().thenComparingLong(route -> route.dialAt));
-List<Route> dialed = new ArrayList<>();
-for (Route route : due) { Peer peer = Objects.requireNonNull(peers.get(route.node));
-if (!isBusy() || recent.containsKey(peer)) { recent.putIfAbsent(peer, now.nanos() + LinkLimits.SLOW_DIAL.toNanos()); peer.dialing(route, now); dialed.add(route); } }
-return dialed; }
+        due.sort(Comparator.comparing(Route::isThroughStore).reversed().thenComparingLong(route -> route.dialAt));
+        List<Route> dialed = new ArrayList<>();
+        for (Route route : due) {
+            Peer peer = Objects.requireNonNull(peers.get(route.node));
+            if (!isBusy() || recent.containsKey(peer)) {
+                recent.putIfAbsent(peer, now.nanos() + LinkLimits.SLOW_DIAL.toNanos());
+                peer.dialing(route, now);
+                dialed.add(route);
+            }
+        }
+        return dialed;
+    }
 
-private boolean isBusy() { return listed == 0 && peers.size() > LinkLimits.MOST_UNPACED && recent.keySet().stream().filter(Peer::isDialing).count() >= LinkLimits.DIALS_AT_ONCE; }
+    private boolean isBusy() {
+        return listed == 0
+                && peers.size() > LinkLimits.MOST_UNPACED
+                && recent.keySet().stream().filter(Peer::isDialing).count() >= LinkLimits.DIALS_AT_ONCE;
+    }
 
     long due() {
-        return (isBusy() ? recent.keySet() : peers.values()).stream()
-                .flatMap(Peer::routesToTry)
-                .mapToLong(route -> route.dialAt)
-                .min()
-                .orElse(Long.MAX_VALUE);
+        return (isBusy() ? recent.keySet() : peers.values())
+                .stream()
+                        .flatMap(Peer::routesToTry)
+                        .mapToLong(route -> route.dialAt)
+                        .min()
+                        .orElse(Long.MAX_VALUE);
     }
 
     /** Safe for any thread. */

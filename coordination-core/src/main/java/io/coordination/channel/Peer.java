@@ -101,9 +101,11 @@ final class Peer {
                 .filter(route -> !route.isDialing && (link == null || isThroughStore() && !route.isThroughStore()));
     }
 
-    boolean isDialing() { return routes.stream().anyMatch(route -> route.isDialing); }
+    boolean isDialing() {
+        return routes.stream().anyMatch(route -> route.isDialing);
+    }
 
-private boolean isThroughStore() {
+    private boolean isThroughStore() {
         return link != null && link.rank >= Route.THROUGH_STORE;
     }
 

@@ -100,6 +100,11 @@ public interface DistributedLockManager extends AutoCloseable {
                 .findFirst();
     }
 
+    /** {@return the holder of a resource in this instance, then its waiters in their order; so many at most} */
+    default List<Acquisition> acquisitions(Resource resource, int most) {
+        return List.of();
+    }
+
     /**
      * Takes the lease away from its holder in this instance, for an operator who cannot wait for its {@linkplain LockOptions#maximumHold() maximum
      * hold}. Others are served. The holder is told as of any other loss, and its work goes on unless it asked to be interrupted. Only a resource that

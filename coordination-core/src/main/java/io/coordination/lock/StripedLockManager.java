@@ -170,6 +170,27 @@ final class StripedLockManager implements DistributedLockManager {
         return found.stream().findFirst();
     }
 
+    @Override
+    public List<Acquisition> acquisitions(Resource resource, int most) {
+        List<Acquisition> found = new ArrayList<>();
+        stripe(resource).lookAt(resource, lock -> {
+            long now = time.nanos();
+            Grant grant = lock.held();
+            if (grant != null && !grant.isOver() && most > 0) {
+                found.add(new Acquisition(
+                        grant.waiter.holder,
+                        grant.waiter.thread,
+                        true,
+                        Duration.ofNanos(now - grant.grantedAt.nanos())));
+            }
+            lock.waiters.queue.stream()
+                    .limit(most - found.size())
+                    .forEach(each -> found.add(new Acquisition(
+                            each.holder, each.thread, false, Duration.ofNanos(now - each.since.nanos()))));
+        });
+        return found;
+    }
+
     private void addStatus(Resource resource, ResourceLock lock, List<LockStatus> all) {
         Grant grant = lock.held();
         AcquireAnswer.Busy busy = lock.heldElsewhere();
@@ -241,6 +262,7 @@ final class StripedLockManager implements DistributedLockManager {
     // ---- waiting
 
     private Outcome await(Waiter waiter) throws InterruptedException {
+        waiter.thread = RunningBody.thread();
         try {
             if (waiter.cameFirst) {
                 // The holder is likely to be about to hand over.

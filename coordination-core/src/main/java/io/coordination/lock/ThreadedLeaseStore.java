@@ -76,7 +76,7 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
     @Override
     public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
         new Call<AcquireAnswer>(
-                        new Acquisition(request),
+                        new Attempt(request),
                         AcquireAnswer.Unknown::new,
                         reply,
                         answer -> answer instanceof AcquireAnswer.Granted,
@@ -108,7 +108,7 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
         if (queue != null
                 && queue.peek() instanceof Call<?> next
                 && !next.isAnswered()
-                && next.work instanceof Acquisition acquisition) {
+                && next.work instanceof Attempt acquisition) {
             acquisition.granted = store.reacquire(ticket, acquisition.request);
             // A grant is told also if the call has run out of time meanwhile
             next.isDoneLate = acquisition.granted != null;
@@ -218,13 +218,13 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
         return next[0];
     }
 
-    private final class Acquisition implements Callable<AcquireAnswer> {
+    private final class Attempt implements Callable<AcquireAnswer> {
         private final LeaseRequest request;
 
         /** The answer that came with the release before it; null if none did. */
         private @Nullable AcquireAnswer granted;
 
-        Acquisition(LeaseRequest request) {
+        Attempt(LeaseRequest request) {
             this.request = request;
         }
 

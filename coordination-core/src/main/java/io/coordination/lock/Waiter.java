@@ -2,6 +2,7 @@ package io.coordination.lock;
 
 import io.coordination.time.Moment;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** One acquisition, and the future of its outcome. The ticket and {@code told} belong to the {@link ResourceLock} that made it. */
 final class Waiter extends CompletableFuture<Outcome> {
@@ -18,6 +19,10 @@ final class Waiter extends CompletableFuture<Outcome> {
 
     /** Whether observers know that it waits. */
     boolean told;
+
+    /** The thread that blocks for it; null if none does. Others read it only to show it, and may see it late. */
+    @Nullable
+    Thread thread;
 
     Waiter(Resource resource, LockOptions options, Holder holder, Ticket ticket, Moment since) {
         this.resource = resource;

@@ -256,6 +256,11 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     }
 
     @Override
+    Surrounding surrounding() {
+        return surrounding;
+    }
+
+    @Override
     public boolean await(End end, long nanos) throws InterruptedException {
         return owner.await(this, end, nanos);
     }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param took with all attempts
  * @param timedOut whether it did not end in time
  * @param failure why it failed; null if it did not
+ * @param again an operation that repeats the rollback, with its key, lock and surroundings; null unless it has ended with a failure
  */
 public record RollbackReport(
         String id,
@@ -17,4 +18,12 @@ public record RollbackReport(
         int attempts,
         Duration took,
         boolean timedOut,
-        @Nullable Throwable failure) {}
+        @Nullable Throwable failure,
+        @Nullable Operation<?> again) {
+
+    /** Of a rollback that is not to be repeated. */
+    public RollbackReport(
+            String id, String name, int attempts, Duration took, boolean timedOut, @Nullable Throwable failure) {
+        this(id, name, attempts, took, timedOut, failure, null);
+    }
+}

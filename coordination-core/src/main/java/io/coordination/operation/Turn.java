@@ -127,6 +127,10 @@ class Turn {
         return options.whenDuplicate() == WhenDuplicate.REPLACE;
     }
 
+    OperationSurroundings.Surrounding surrounding() {
+        return OperationSurroundings.Surrounding.NONE;
+    }
+
     Run begun() {
         return Objects.requireNonNull(run);
     }

@@ -20,6 +20,7 @@ final class Undoing {
     List<RollbackReport> reports = List.of();
 
     private @Nullable Compensation current;
+    private Step.@Nullable Undo last;
     private int attempt;
     private int ran;
     private long since;
@@ -44,9 +45,10 @@ final class Undoing {
         Turn turn = of.turn();
         Reason why = turn == self ? reason : Reason.OUTER_FAILED;
         attempt++;
-        return new Step.Undo(
+        last = new Step.Undo(
                 turn,
                 new RollbackContext(turn.id, turn.operation.name(), why, of.body(), cause, of.result(), attempt, null));
+        return last;
     }
 
     /** How long to wait before the next attempt; -1 if there is to be none. */
@@ -59,22 +61,45 @@ final class Undoing {
 
     void end(@Nullable Throwable thrown, long now) {
         if (turn().operation.rollback() != null) {
-            reports = Turn.with(reports, report(ran, isStopped, thrown, now));
+            reports = Turn.with(reports, report(ran, isStopped, thrown, thrown == null ? null : again(), now));
         }
     }
 
     void giveUp(Throwable why, long now) {
-        reports = Turn.with(reports, report(ran, true, why, now));
+        reports = Turn.with(reports, report(ran, true, why, null, now));
     }
 
     RollbackReport soFar(long now) {
-        return report(attempt, true, null, now);
+        return report(attempt, true, null, null, now);
     }
 
-    private RollbackReport report(int attempts, boolean timedOut, @Nullable Throwable failure, long now) {
+    private RollbackReport report(
+            int attempts, boolean timedOut, @Nullable Throwable failure, @Nullable Operation<?> again, long now) {
         Turn turn = turn();
         return new RollbackReport(
-                turn.id, turn.operation.name(), attempts, Duration.ofNanos(now - since), timedOut, failure);
+                turn.id, turn.operation.name(), attempts, Duration.ofNanos(now - since), timedOut, failure, again);
+    }
+
+    @SuppressWarnings("try") // the scope is only closed
+    private Operation<?> again() {
+        Turn turn = turn();
+        Rollback rollback = Objects.requireNonNull(turn.operation.rollback());
+        RollbackContext context = Objects.requireNonNull(last).context();
+        OperationSurroundings.Surrounding surrounding = turn.surrounding();
+        Operation<Boolean> again = Operation.of("repeated-rollback", running -> {
+                    try (OperationSurroundings.Scope scope = surrounding.enter()) {
+                        rollback.undo(running.lease().map(context::under).orElse(context));
+                    }
+                    return true;
+                })
+                .withTimeout(options().rollbackTimeout());
+        for (Turn at = turn; at != null; at = at.outer) {
+            String key = at.operation.key();
+            CallLease.Lock lock = at.operation.lock();
+            again = key != null && again.key() == null ? again.withKey(key) : again;
+            again = lock != null && again.lock() == null ? again.withLock(lock.resource(), lock.options()) : again;
+        }
+        return again;
     }
 
     /** Whether the time of the current one is up; true only once. */

@@ -34,6 +34,11 @@ public final class RunningBody {
         return name.isEmpty() ? "thread-" + current.getId() : name;
     }
 
+    /** {@return the calling thread, for an operator to look at} */
+    public static Thread thread() {
+        return Thread.currentThread();
+    }
+
     /** {@return whether the calling thread is the one that does this work} */
     public boolean isOnCallingThread() {
         return Thread.currentThread() == thread;

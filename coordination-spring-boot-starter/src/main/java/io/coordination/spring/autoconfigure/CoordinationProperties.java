@@ -6,6 +6,7 @@ import io.coordination.jdbc.MailboxTable;
 import io.coordination.jdbc.OutboxTable;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.OnLost;
+import io.coordination.spring.page.PageSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ import org.springframework.validation.Validator;
  * @param redis Use of Redis.
  * @param websocket Browsers of the application.
  * @param sideBySide Whether the LockProvider and LockRegistry beans of other libraries also take a lease with each lock, for a rolling update.
+ * @param page The page about all instances.
  */
 @ConfigurationProperties(prefix = "coordination", ignoreUnknownFields = false)
 public record CoordinationProperties(
@@ -48,7 +50,8 @@ public record CoordinationProperties(
         @DefaultValue Jdbc jdbc,
         @DefaultValue Redis redis,
         @DefaultValue Websocket websocket,
-        @DefaultValue("false") boolean sideBySide)
+        @DefaultValue("false") boolean sideBySide,
+        @NestedConfigurationProperty @DefaultValue PageSettings page)
         implements Validator {
 
     @ConstructorBinding
@@ -65,7 +68,19 @@ public record CoordinationProperties(
             ElectionProperties election,
             Jdbc jdbc,
             Redis redis) {
-        this(nodeId, store, peers, locks, operations, messages, election, jdbc, redis, new Websocket(false), false);
+        this(
+                nodeId,
+                store,
+                peers,
+                locks,
+                operations,
+                messages,
+                election,
+                jdbc,
+                redis,
+                new Websocket(false),
+                false,
+                PageSettings.DEFAULTS);
     }
 
     /** Of one component: Spring looks for beans by their hash while it starts, and that of a large record takes long to link. */

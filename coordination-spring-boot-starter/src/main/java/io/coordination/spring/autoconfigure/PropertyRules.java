@@ -41,6 +41,9 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
         properties.election().groups().forEach(this::check);
         check(properties.jdbc());
         check(properties.redis());
+        if (properties.page().slow().isNegative()) {
+            reject("page.slow", "0s or more.");
+        }
     }
 
     private void check(Locks locks) {

@@ -13,12 +13,14 @@ final class StarterHints implements RuntimeHintsRegistrar {
             "net.javacrumbs.shedlock.core.LockProvider",
             "org.postgresql.PGConnection",
             "org.springframework.integration.support.locks.DistributedLock",
+            "org.springframework.transaction.TransactionExecution",
             "reactor.core.publisher.Mono");
 
     @Override
     public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
         hints.resources().registerPattern("io/coordination/jdbc/*.sql");
         hints.resources().registerPattern("io/coordination/redis/*.lua");
+        hints.resources().registerPattern("io/coordination/spring/page/page.*");
         LIBRARIES.forEach(name -> hints.reflection().registerTypeIfPresent(classLoader, name));
     }
 }

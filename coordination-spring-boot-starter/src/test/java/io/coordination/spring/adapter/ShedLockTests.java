@@ -105,7 +105,8 @@ class ShedLockTests {
     void aDecoratorOfAnotherBeanTakesOneLease() {
         SideBySide beans = new SideBySide(() -> locks);
         LockProvider inner = times -> Optional.of(() -> {});
-        LockProvider outer = ((LockProvider) beans.postProcessAfterInitialization(inner, "inner"))::lock;
+        LockProvider wrapped = (LockProvider) beans.postProcessAfterInitialization(inner, "inner");
+        LockProvider outer = times -> wrapped.lock(times);
         assertThat(((LockProvider) beans.postProcessAfterInitialization(outer, "outer")).lock(minutes(0, 1)))
                 .isPresent();
         assertThat(provider.lock(minutes(0, 1))).isEmpty();

@@ -160,9 +160,8 @@ class SpringIntegrationTests {
                 .containsSubsequence("OnGrantedEvent polling", "OnRevokedEvent polling"));
         copies.running.remove(0).close();
         awaitLeader(second);
-        second.getBean(DistributedLockManager.class)
-                .revoke(Resource.of("orderLocks", "polling"))
-                .orElseThrow();
+        assertThat(second.getBean(DistributedLockManager.class).revoke(Resource.of("orderLocks", "polling")))
+                .isPresent();
         eventually(() -> assertThat(second.getBean(Orders.class).events)
                 .containsSubsequence("OnRevokedEvent polling", "OnGrantedEvent polling"));
     }

@@ -44,6 +44,7 @@ final class PropertiesPage {
         headings.put("coordination.messages", "Messages\n\nWhat they mean: [messages-spring.md](messages-spring.md).");
         headings.put("coordination.election", "Elections\n\nWhat they mean: [election.md](election.md).");
         headings.put("coordination.websocket", "Browsers\n\nWhat it does: [browsers.md](browsers.md).");
+        headings.put("coordination.page", "The page\n\nWhat it shows: [page.md](page.md).");
         headings.put("management", "Actuator");
         return headings;
     }

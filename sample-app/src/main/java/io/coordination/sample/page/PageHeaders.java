@@ -12,6 +12,12 @@ import org.springframework.web.filter.OncePerRequestFilter;
 @Component
 class PageHeaders extends OncePerRequestFilter {
 
+    /** The page of the starter has a policy of its own, for its inline script. */
+    @Override
+    protected boolean shouldNotFilter(HttpServletRequest request) {
+        return request.getServletPath().equals("/actuator/coordinationpage");
+    }
+
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {

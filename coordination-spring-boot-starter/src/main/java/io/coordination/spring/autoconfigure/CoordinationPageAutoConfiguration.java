@@ -1,0 +1,48 @@
+package io.coordination.spring.autoconfigure;
+
+import io.coordination.channel.Channel;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.spring.page.CoordinationPageEndpoint;
+import io.coordination.spring.page.OpenTransactions;
+import io.coordination.spring.page.Timeline;
+import io.coordination.time.TimeSource;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The page about all instances, if the application exposes it. */
+@AutoConfiguration(after = CoordinationAutoConfiguration.class)
+@ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class, JsonMapper.class})
+@ConditionalOnSingleCandidate(DistributedLockManager.class)
+@ConditionalOnAvailableEndpoint(endpoint = CoordinationPageEndpoint.class, exposure = EndpointExposure.WEB)
+public final class CoordinationPageAutoConfiguration {
+    @Bean
+    static OpenTransactions coordinationOpenTransactions() {
+        return new OpenTransactions();
+    }
+
+    @Bean
+    Timeline coordinationTimeline(CoordinationProperties properties, TimeSource time) {
+        return new Timeline(properties.page(), time);
+    }
+
+    @Bean
+    @Lazy(false)
+    CoordinationPageEndpoint coordinationPageEndpoint(
+            CoordinationProperties properties,
+            OwnProcess own,
+            ApplicationContext context,
+            ObjectProvider<Channel> channel,
+            Timeline timeline) {
+        return new CoordinationPageEndpoint(
+                own.id().nodeId(), properties.page(), context, channel.getIfUnique(), timeline);
+    }
+}

@@ -1,0 +1,115 @@
+package io.coordination.spring.page;
+
+import io.coordination.causal.KeptDeadLetters;
+import io.coordination.election.InstanceCoordinator;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Fence;
+import io.coordination.lock.LockStatus;
+import io.coordination.lock.Resource;
+import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.operation.Operation;
+import io.coordination.operation.RollbackReport;
+import io.coordination.spring.actuate.DeadLettersEndpoint;
+import io.coordination.spring.actuate.LockReleaseEndpoint;
+import io.coordination.spring.page.Snapshot.Action;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.Principal;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.context.ApplicationContext;
+
+/**
+ * Carries out the orders of operators at this instance.
+ *
+ * @param token only readers of the page know it, so another site cannot forge an order; null if actions are off
+ */
+record Actions(
+        ApplicationContext beans,
+        DistributedLockManager locks,
+        Timeline timeline,
+        PageSettings settings,
+        @Nullable String token) {
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.page");
+
+    /** Returns the outcome, for people. */
+    String run(Action action, String user) {
+        if (token == null) {
+            return "Refused: actions are off at this instance. Set coordination.page.actions=true.";
+        }
+        if (!MessageDigest.isEqual(
+                token.getBytes(StandardCharsets.UTF_8), action.token().getBytes(StandardCharsets.UTF_8))) {
+            return "Refused: the order is not from the present page. Load it again.";
+        }
+        String order =
+                (user + " ordered " + action.action() + " of " + action.target() + ".").replaceAll("\\p{Cntrl}", " ");
+        log.warn("{}", order);
+        timeline.add(order);
+        beans.publishEvent(new AuditApplicationEvent(
+                user, "COORDINATION_ACTION", Map.of("action", action.action(), "target", action.target())));
+        return switch (action.action()) {
+            case Action.RELEASE -> release(action.target(), new Operator(() -> user));
+            case Action.STEP_DOWN -> stepDown(action.target());
+            case Action.GIVE_AGAIN ->
+                new DeadLettersEndpoint(beans.getBean(KeptDeadLetters.class), beans)
+                        .giveAgain(action.target(), null, new Operator(() -> user))
+                        .outcome();
+            case Action.UNDO_AGAIN -> undoAgain(Long.parseLong(action.target()));
+            default -> "Refused: there is no such action.";
+        };
+    }
+
+    /** By its token: a page that is some seconds old must not end the lease of the next holder. */
+    private String release(String nameAndToken, Operator operator) {
+        List<Resource> found = locks.locks().stream()
+                .filter(lock -> lock.held() != null
+                        && nameAndToken.equals(
+                                lock.resource().name() + " " + lock.held().token()))
+                .map(LockStatus::resource)
+                .toList();
+        if (found.size() != 1) {
+            return found.isEmpty()
+                    ? "That lease has ended already."
+                    : "Refused: several leases have this token. Use /actuator/lockrelease.";
+        }
+        return new LockReleaseEndpoint(
+                        locks,
+                        beans.getBeanProvider(Fence.class).orderedStream().toList(),
+                        beans)
+                .release(found.get(0).name(), found.get(0).key(), operator)
+                .outcome();
+    }
+
+    private String stepDown(String group) {
+        Object unused = beans.getBean(InstanceCoordinator.class).stepDown(group);
+        return "The leader ends its work. Then another instance leads.";
+    }
+
+    private String undoAgain(long number) {
+        RollbackReport report = timeline.failedRollbacks.get(number);
+        Operation<?> again = report == null ? null : report.again();
+        if (again == null || !timeline.failedRollbacks.remove(number, report)) {
+            return "That undo was repeated already.";
+        }
+        try {
+            Object unused = beans.getBean(AtomicOperationExecutor.class).execute(again);
+            return "It is undone.";
+        } catch (InterruptedException | RuntimeException failure) {
+            timeline.failedRollbacks.put(number, report);
+            log.warn("The repeated rollback has failed.", failure);
+            return "The undo has failed again: " + settings.shown(failure);
+        }
+    }
+
+    private record Operator(Principal getPrincipal) implements SecurityContext {
+        @Override
+        public boolean isUserInRole(String role) {
+            return false;
+        }
+    }
+}

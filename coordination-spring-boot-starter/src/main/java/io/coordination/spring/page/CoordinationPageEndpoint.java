@@ -1,0 +1,124 @@
+package io.coordination.spring.page;
+
+import io.coordination.channel.Channel;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.runtime.SecureNonces;
+import io.coordination.spring.page.Question.Answer;
+import io.coordination.spring.page.Snapshot.Action;
+import java.security.Principal;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
+import org.springframework.context.ApplicationContext;
+
+/** Shows all instances: HTML for browsers, JSON for programs. */
+@WebEndpoint(id = "coordinationpage")
+@RegisterReflectionForBinding({Overview.class, Question.class, Answer.class})
+public final class CoordinationPageEndpoint {
+    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration FOR_AN_ACTION = Duration.ofSeconds(10);
+    private static final int MOST_AWAITED = 16;
+    private static final int LONGEST_ARGUMENT = 1_024;
+
+    private final String node;
+    private final PageSettings settings;
+    private final Instances instances;
+
+    /** Answers other instances from now on. */
+    public CoordinationPageEndpoint(
+            String node,
+            PageSettings settings,
+            ApplicationContext beans,
+            @Nullable Channel channel,
+            Timeline timeline) {
+        this.node = node;
+        this.settings = settings;
+        String token = settings.actions() ? new SecureNonces().hex() : null;
+        DistributedLockManager locks = beans.getBean(DistributedLockManager.class);
+        SnapshotReader own = new SnapshotReader(
+                node,
+                beans.getEnvironment().getProperty("spring.application.version", "unknown"),
+                beans,
+                new LockReader(node, locks, settings, timeline, beans.getBean(OpenTransactions.class)),
+                token);
+        instances = new Instances(channel, own, new Actions(beans, locks, timeline, settings, token));
+        if (channel != null) {
+            Channel.Subscription unused = channel.watch(timeline::changed);
+        }
+    }
+
+    /** {@return the state of all instances, to be written as JSON} The search narrows the locks by their name and key. */
+    @ReadOperation
+    public Object overview(@Nullable String search) {
+        String part = bounded(Objects.toString(search, ""));
+        List<String> nodes = instances.nodes();
+        Map<String, Snapshot> answers = look(nodes, Question.look(part, Set.of()));
+        WaitGraph graph = new WaitGraph(answers, settings);
+        Set<String> awaited = graph.unexplained(MOST_AWAITED);
+        if (!awaited.isEmpty()) {
+            answers.putAll(look(graph.likelyHolders(awaited), Question.look(part, awaited)));
+            graph = new WaitGraph(answers, settings);
+        }
+        return Overview.of(node, nodes, answers, graph);
+    }
+
+    private Map<String, Snapshot> look(Collection<String> nodes, Question question) {
+        Map<String, Snapshot> snapshots = new TreeMap<>();
+        instances
+                .ask(nodes, question, PATIENCE)
+                .forEach((from, answer) -> snapshots.put(from, Objects.requireNonNull(answer.snapshot())));
+        return snapshots;
+    }
+
+    /** {@return the page, which loads the overview from its own address} */
+    @ReadOperation(produces = "text/html;charset=UTF-8")
+    public String page() {
+        return PageHtml.forThisRequest();
+    }
+
+    /** {@return the outcome of an action that the overview has offered} */
+    @WriteOperation
+    public Map<String, String> act(String action, String node, String target, String token, SecurityContext security) {
+        if (!settings.actions()) {
+            throw refused("Actions are off. Set coordination.page.actions=true.");
+        }
+        Principal user = security.getPrincipal();
+        Answer answer = instances
+                .ask(
+                        List.of(node),
+                        new Question(
+                                "",
+                                Set.of(),
+                                new Action(bounded(action), bounded(node), bounded(target), bounded(token)),
+                                user == null ? "anonymous" : user.getName()),
+                        FOR_AN_ACTION)
+                .get(node);
+        return Map.of(
+                "outcome",
+                answer == null
+                        ? node + " has not answered. It may still act: watch the timeline."
+                        : String.valueOf(answer.outcome()));
+    }
+
+    private static String bounded(String argument) {
+        if (argument.length() > LONGEST_ARGUMENT) {
+            throw refused("An argument has at most " + LONGEST_ARGUMENT + " characters.");
+        }
+        return argument;
+    }
+
+    private static InvalidEndpointRequestException refused(String reason) {
+        return new InvalidEndpointRequestException(reason, reason);
+    }
+}

@@ -1,0 +1,67 @@
+package io.coordination.spring.page;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.util.ClassUtils;
+
+/** Knows the outermost transaction of each thread, which Spring shows to that thread only. */
+public final class OpenTransactions implements BeanPostProcessor {
+    private static final boolean HAS_TRANSACTIONS = ClassUtils.isPresent(
+            "org.springframework.transaction.TransactionExecution", OpenTransactions.class.getClassLoader());
+
+    private final Map<Thread, Object> open = new ConcurrentHashMap<>();
+
+    /** Listens to the transaction managers that are created after it. */
+    public OpenTransactions() {}
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        if (HAS_TRANSACTIONS) {
+            Listener.addTo(bean, open);
+        }
+        return bean;
+    }
+
+    @Nullable
+    String of(Thread thread) {
+        Object transaction = open.get(thread);
+        return transaction == null ? null : Listener.name(transaction);
+    }
+
+    /** A class of its own, as transactions are optional. */
+    private record Listener(Map<Thread, Object> open) implements TransactionExecutionListener {
+        static void addTo(Object bean, Map<Thread, Object> open) {
+            if (bean instanceof PlatformTransactionManager && bean instanceof ConfigurableTransactionManager manager) {
+                manager.addListener(new Listener(open));
+            }
+        }
+
+        static String name(Object transaction) {
+            String name = ((TransactionExecution) transaction).getTransactionName();
+            return name.isEmpty() ? "without a name" : name;
+        }
+
+        @Override
+        public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+            if (failure == null) {
+                open.putIfAbsent(Thread.currentThread(), transaction);
+            }
+        }
+
+        @Override
+        public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
+            open.remove(Thread.currentThread(), transaction);
+        }
+
+        @Override
+        public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
+            open.remove(Thread.currentThread(), transaction);
+        }
+    }
+}

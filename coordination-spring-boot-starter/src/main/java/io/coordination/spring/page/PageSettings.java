@@ -1,0 +1,39 @@
+package io.coordination.spring.page;
+
+import io.coordination.lock.Resource;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * The page about all instances.
+ *
+ * @param actions Whether the page may release locks, end a leadership, and repeat dead letters and rollbacks at this instance.
+ * @param hideData Whether the page hides keys, payloads and the messages of exceptions.
+ * @param slow Time from which a held lock with waiters is a problem.
+ */
+public record PageSettings(
+        @DefaultValue("false") boolean actions,
+        @DefaultValue("false") boolean hideData,
+        @DefaultValue("5s") Duration slow) {
+    /** The defaults. */
+    public static final PageSettings DEFAULTS = new PageSettings(false, false, Duration.ofSeconds(5));
+
+    private static final int LONGEST = 512;
+
+    /** Data of the application, as it may be shown. */
+    String shown(@Nullable String data) {
+        if (data == null || data.isEmpty()) {
+            return "";
+        }
+        return hideData ? "(hidden)" : data.length() > LONGEST ? data.substring(0, LONGEST) + "…" : data;
+    }
+
+    String shown(Resource resource) {
+        return (resource.name() + " " + shown(resource.key())).strip();
+    }
+
+    String shown(Throwable failure) {
+        return hideData ? failure.getClass().getName() : shown(failure.toString());
+    }
+}

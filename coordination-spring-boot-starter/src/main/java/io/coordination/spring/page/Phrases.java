@@ -1,0 +1,39 @@
+package io.coordination.spring.page;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Parts of the sentences on the page. */
+final class Phrases {
+    private static final int MOST_FRAMES = 40;
+    private static final Pattern LIBRARY = Pattern.compile(
+            "(java|javax|jakarta|jdk|sun|com\\.(sun|zaxxer|mysql)|org\\.(springframework|apache|hibernate|postgresql|mariadb|h2)|reactor|okhttp3|okio"
+                    + "|io\\.(netty|lettuce|micrometer|coordination\\.(lock|operation|runtime|spring|jdbc)))\\..*|.*\\$\\$.*");
+
+    private Phrases() {}
+
+    static String time(long millis) {
+        long seconds = millis / 1_000;
+        return seconds == 0
+                ? millis + " ms"
+                : seconds < 120 ? seconds + " s" : seconds < 7_200 ? seconds / 60 + " min" : seconds / 3_600 + " h";
+    }
+
+    static List<String> stack(StackTraceElement[] frames) {
+        return Arrays.stream(frames)
+                .limit(MOST_FRAMES)
+                .map(frame -> frame.getClassName() + "." + frame.getMethodName() + ":" + frame.getLineNumber())
+                .toList();
+    }
+
+    /** The innermost method that is not of a well-known library. */
+    static @Nullable String method(StackTraceElement[] frames) {
+        return Arrays.stream(frames)
+                .filter(frame -> !LIBRARY.matcher(frame.getClassName()).matches())
+                .map(frame -> frame.getClassName().replaceFirst(".*[.$](?=\\D)", "") + "." + frame.getMethodName())
+                .findFirst()
+                .orElse(null);
+    }
+}

@@ -1,0 +1,109 @@
+package io.coordination.spring.page;
+
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of one instance, as it sends it to the one that shows the page. Times are milliseconds of age, as clocks may differ.
+ *
+ * @param actionToken has to come with an action; null if actions are off
+ * @param links only those that are down, or go through the store
+ * @param problems that the instance can tell by itself
+ */
+record Snapshot(
+        String node,
+        String version,
+        @Nullable String actionToken,
+        int held,
+        int waiting,
+        List<Link> links,
+        List<Lock> locks,
+        List<Leader> leaders,
+        List<Operation> operations,
+        List<State> states,
+        List<Letter> deadLetters,
+        List<Event> timeline,
+        List<Problem> problems) {
+
+    record Link(
+            String node,
+            boolean up,
+            @Nullable String problem,
+            @Nullable String detour) {}
+
+    /** @param heldBy the holder that the store has named, for want of a better one */
+    record Lock(
+            String name,
+            String key,
+            @Nullable Party holder,
+            @Nullable String token,
+            @Nullable String heldBy,
+            int waiting,
+            List<Party> waiters,
+            List<String> history) {
+        String id() {
+            return name + "\n" + key;
+        }
+    }
+
+    /**
+     * A holder or a waiter.
+     *
+     * @param threadId 0 if no thread blocks for it
+     * @param standsIn the innermost method of the application
+     */
+    record Party(
+            String node,
+            String thread,
+            long threadId,
+            long millis,
+            @Nullable String standsIn,
+            @Nullable String transaction,
+            List<String> stack) {
+        String id() {
+            return threadId + " " + node;
+        }
+    }
+
+    record Leader(
+            String node,
+            String group,
+            String term,
+            long millis,
+            @Nullable Action action) {}
+
+    record Operation(
+            String node,
+            String name,
+            String key,
+            String state,
+            long millis,
+            @Nullable String thread) {}
+
+    record State(String node, String name, String state, long version) {}
+
+    record Letter(String node, String subscriber, String topic, String message, String failure) {}
+
+    record Event(String node, long millis, String text) {}
+
+    /** @param id stays the same while the problem lasts */
+    record Problem(
+            String id,
+            String sentence,
+            String remedy,
+            Map<String, String> details,
+            @Nullable Action action) {}
+
+    /** The arguments of {@link CoordinationPageEndpoint#act}. */
+    record Action(String action, String node, String target, String token) {
+        static final String RELEASE = "release";
+        static final String STEP_DOWN = "step-down";
+        static final String GIVE_AGAIN = "give-again";
+        static final String UNDO_AGAIN = "undo-again";
+
+        static @Nullable Action of(String action, String node, String target, @Nullable String token) {
+            return token == null ? null : new Action(action, node, target, token);
+        }
+    }
+}

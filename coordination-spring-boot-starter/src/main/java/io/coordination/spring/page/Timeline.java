@@ -1,0 +1,114 @@
+package io.coordination.spring.page;
+
+import io.coordination.causal.DeadLetter;
+import io.coordination.causal.MessageObserver;
+import io.coordination.causal.MessageObserver.MessagesSkipped;
+import io.coordination.channel.MemberChange;
+import io.coordination.election.ElectionObserver;
+import io.coordination.election.Leader;
+import io.coordination.lock.EndedLease;
+import io.coordination.lock.LeaseLoss;
+import io.coordination.lock.LockObserver;
+import io.coordination.operation.OperationObserver;
+import io.coordination.operation.RollbackReport;
+import io.coordination.spring.actuate.LockHistory;
+import io.coordination.spring.page.Snapshot.Event;
+import io.coordination.time.TimeSource;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** Remembers the notable events of the last minutes, and the rollbacks that have failed. Safe for any thread. */
+public final class Timeline implements LockObserver, ElectionObserver, MessageObserver, OperationObserver {
+    private static final int MOST = 100;
+    private static final long KEPT = Duration.ofMinutes(15).toNanos();
+
+    private record Entry(long at, String text) {}
+
+    final LockHistory leases = new LockHistory();
+
+    /** By a number of their own, as ids of operations may repeat, and may be hidden. */
+    final ConcurrentNavigableMap<Long, RollbackReport> failedRollbacks = new ConcurrentSkipListMap<>();
+
+    private final AtomicLong rollbacks = new AtomicLong();
+    private final Deque<Entry> entries = new ArrayDeque<>();
+    private final PageSettings settings;
+    private final TimeSource time;
+
+    /** To be given to all parts as their observer. */
+    public Timeline(PageSettings settings, TimeSource time) {
+        this.settings = settings;
+        this.time = time;
+    }
+
+    void add(String text) {
+        synchronized (entries) {
+            entries.addFirst(new Entry(time.nanos(), text));
+            if (entries.size() > MOST) {
+                entries.removeLast();
+            }
+        }
+    }
+
+    List<Event> latest(String node, int most) {
+        synchronized (entries) {
+            long now = time.nanos();
+            return entries.stream()
+                    .filter(entry -> now - entry.at < KEPT)
+                    .limit(most)
+                    .map(entry -> new Event(node, (now - entry.at) / 1_000_000, entry.text))
+                    .toList();
+        }
+    }
+
+    void changed(MemberChange change) {
+        add(change.now().node() + " is " + change.now().state().name().toLowerCase(Locale.ROOT) + ".");
+    }
+
+    @Override
+    public void ended(EndedLease lease) {
+        leases.ended(lease);
+        if (lease.heldFor().compareTo(settings.slow()) >= 0) {
+            add(settings.shown(lease.resource()) + " was held for "
+                    + Phrases.time(lease.heldFor().toMillis()) + ".");
+        }
+    }
+
+    @Override
+    public void lost(LeaseLoss loss) {
+        add("The lease on " + settings.shown(loss.resource()) + " was lost: "
+                + loss.reason().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ".");
+    }
+
+    @Override
+    public void leader(String group, @Nullable Leader leader) {
+        add(leader == null ? group + " has no leader." : leader.process().nodeId() + " leads " + group + ".");
+    }
+
+    @Override
+    public void deadLetter(DeadLetter letter) {
+        add(letter.subscriber() + " gave up a message of " + letter.topic() + ".");
+    }
+
+    @Override
+    public void skipped(MessagesSkipped skipped) {
+        add("Messages " + skipped.first() + " to " + skipped.last() + " of "
+                + skipped.sender().nodeId() + " were skipped.");
+    }
+
+    @Override
+    public void rolledBack(RollbackReport report) {
+        if (report.failure() != null) {
+            add("A rollback of " + report.name() + " failed.");
+            long number = rollbacks.incrementAndGet();
+            failedRollbacks.put(number, report);
+            failedRollbacks.headMap(number - MOST, true).clear();
+        }
+    }
+}

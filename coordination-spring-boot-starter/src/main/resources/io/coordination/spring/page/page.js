@@ -1,0 +1,147 @@
+const EVERY = 5000;
+const ACTIONS = {
+  release: ['Release by force', 'Others get the lock. Its holder goes on, and its writes are refused only where the fencing token is checked.'],
+  'step-down': ['Step down', 'The leader ends its work, and another instance is elected.'],
+  'give-again': ['Give again', 'The listener gets all messages again that it gave up at this instance.'],
+  'undo-again': ['Repeat the undo', 'The rollback runs once more. Do not repeat one that was done by hand.'],
+};
+const byId = (id) => document.getElementById(id);
+let timer;
+let latest = 0;
+
+/** Children that are texts stay texts. */
+function element(tag, properties, ...children) {
+  const node = Object.assign(document.createElement(tag), properties);
+  node.append(...children.filter((child) => child != null));
+  return node;
+}
+
+function time(millis) {
+  const seconds = Math.floor(millis / 1000);
+  if (seconds < 120) return `${seconds} s`;
+  return seconds < 7200 ? `${Math.floor(seconds / 60)} min` : `${Math.floor(seconds / 3600)} h`;
+}
+
+async function request(query, options = {}) {
+  const headers = { Accept: 'application/json', ...options.headers };
+  const response = await fetch(location.origin + location.pathname + query, { ...options, headers, cache: 'no-store', signal: AbortSignal.timeout(40000) });
+  if (!response.ok) throw new Error(`The server answered ${response.status}.`);
+  return response.json();
+}
+
+/** The token of Spring Security, from its cookie or from the page. */
+function csrf() {
+  const cookie = document.cookie.match(/(?:^|; )XSRF-TOKEN=([^;]*)/);
+  const [name, value] = byId('csrf').content.split(' ');
+  return [value && { [name]: value }, cookie && { 'X-XSRF-TOKEN': cookie[1] }].find(Boolean);
+}
+
+async function act(action) {
+  byId('ask').close();
+  try {
+    const headers = { 'Content-Type': 'application/json', ...csrf() };
+    byId('outcome').textContent = (await request('', { method: 'POST', headers, body: JSON.stringify(action) })).outcome;
+  } catch (failure) {
+    byId('outcome').textContent = `The action was not confirmed. ${failure.message}`;
+  }
+  refresh();
+}
+
+function button(action, subject) {
+  // Within a frame, another site could trick the user into a click
+  if (!action || top !== self) return null;
+  const [label, consequence] = ACTIONS[action.action];
+  const onclick = () => {
+    byId('question').textContent = `${label} at ${action.node}?`;
+    byId('consequence').textContent = `${subject} ${consequence}`;
+    Object.assign(byId('yes'), { textContent: label, onclick: () => act(action) });
+    byId('ask').showModal();
+  };
+  return element('button', { onclick }, label);
+}
+
+function disclosure(summary, details, ...more) {
+  const pairs = Object.entries(details).flatMap(([name, value]) => [element('dt', {}, name), element('dd', {}, value)]);
+  return element('details', {}, summary, element('dl', {}, ...pairs), ...more);
+}
+
+const problem = ({ id, sentence, remedy, details, action }) => element('article', { key: id },
+  disclosure(element('summary', {}, sentence), details), element('p', {}, remedy), button(action, sentence));
+
+function lock({ id, lock, heldBy, millis, waiting, waiters, details, action }) {
+  const node = (text) => element('span', { className: 'node' }, text);
+  const edge = (text) => element('span', { className: text && 'edge' }, text);
+  const graph = element('summary', { className: 'graph' },
+    element('span', {}, ...waiters.map(node), waiting > waiters.length ? `and ${waiting - waiters.length} more` : null),
+    edge(waiting ? 'waiting for' : ''), element('b', { className: 'node' }, lock), edge(`held ${time(millis)} by`), node(heldBy ?? 'unknown'));
+  return element('article', { key: id }, disclosure(graph, details, button(action, `${lock}.`)));
+}
+
+function table(headings, rows) {
+  const row = (tag) => (cells) => element('tr', { key: `${cells[0]}` }, ...cells.map((cell) => element(tag, {}, cell)));
+  const all = element('table', {}, element('thead', {}, row('th')(headings)), element('tbody', {}, ...rows.map(row('td'))));
+  return rows.length ? [element('div', { className: 'table' }, all)] : [];
+}
+
+/** Changes only what differs, so that focus, open details and the place of a screen reader stay. */
+function update(parent, children) {
+  children.forEach((child, index) => {
+    const old = [...parent.childNodes].slice(index).find((each) => each.nodeName === child.nodeName && each.key === child.key);
+    if (!old || old !== parent.childNodes[index]) parent.insertBefore(old ?? child, parent.childNodes[index] ?? null);
+    if (old instanceof Element) {
+      update(Object.assign(old, { className: child.className, onclick: child.onclick }), [...child.childNodes]);
+    } else if (old && old.data !== child.data) {
+      old.data = child.data;
+    }
+  });
+  [...parent.childNodes].slice(children.length).forEach((left) => left.remove());
+}
+
+function verdict(text, className) {
+  update(Object.assign(byId('verdict'), { className }), [new Text(text)]);
+  document.title = `${text} · Coordination`;
+}
+
+function instance({ node, answers, version, held, waiting, links }) {
+  const state = element('span', { className: answers ? 'good' : 'bad' }, answers ? 'answers' : 'does not answer');
+  const ways = links.map((link) => `${link.node} ${link.up ? 'through the store' : 'down'}`).join(', ');
+  return [node, state, ...(answers ? [version, held, waiting, ways || 'all direct'] : ['', '', '', ''])];
+}
+
+function draw(all) {
+  const count = all.problems.length;
+  verdict(count === 1 ? '1 problem' : `${count || 'No'} problems`, count ? 'bad' : 'good');
+  byId('seen').textContent = `Seen from ${all.askedAt} at ${new Date().toLocaleTimeString()}`;
+  update(byId('problems'), all.problems.map(problem));
+  Object.entries({
+    instances: table(['Instance', 'State', 'Version', 'Locks', 'Waiters', 'Links'], all.instances.map(instance)),
+    locks: all.locks.map(lock),
+    leaders: table(['Group', 'Leader', 'Term', 'For', 'Action'], all.leaders.map((it) => [it.group, it.node, it.term, time(it.millis), button(it.action, `${it.group}.`)])),
+    operations: table(['Operation', 'Key', 'Instance', 'State', 'For', 'Thread'], all.operations.map((it) => [it.name, it.key, it.node, it.state, time(it.millis), it.thread])),
+    states: table(['Name', 'Instance', 'State', 'Version'], all.states.map((it) => [it.name, it.node, it.state, it.version])),
+    deadLetters: table(['Message', 'Topic', 'Listener', 'Instance', 'Failure'], all.deadLetters.map((it) => [it.message, it.topic, it.subscriber, it.node, it.failure])),
+    timeline: table(['Instance', 'Ago', 'Event'], all.timeline.map((it) => [it.node, time(it.millis), it.text])),
+  }).forEach(([id, nodes]) => update(byId(id), nodes.length ? nodes : [element('p', { className: 'quiet' }, 'None.')]));
+}
+
+async function refresh() {
+  clearTimeout(timer);
+  const mine = ++latest;
+  const all = await request(`?${new URLSearchParams({ search: byId('search').value.trim() })}`).catch((failure) => failure);
+  if (mine !== latest) return;
+  if (all instanceof Error) {
+    verdict(`This view is out of date. ${all.message}`, 'bad');
+  } else {
+    draw(all);
+  }
+  timer = setTimeout(refreshIfWatched, EVERY);
+}
+
+function refreshIfWatched() {
+  if (byId('live').checked && !document.hidden) refresh();
+}
+
+byId('no').onclick = () => byId('ask').close();
+byId('search').onchange = refresh;
+byId('live').onchange = document.onvisibilitychange = refreshIfWatched;
+refresh();

@@ -1,0 +1,54 @@
+package io.coordination.shop;
+
+import io.coordination.annotation.AtomicOperation;
+import io.coordination.annotation.CausalListener;
+import io.coordination.annotation.WithLock;
+import io.coordination.operation.RollbackContext;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.transaction.annotation.Transactional;
+
+/** An application in which things go wrong. */
+@Configuration(proxyBeanMethods = false)
+@EnableAutoConfiguration
+@Import(Shop.Payments.class)
+public class Shop {
+    public static class Payments {
+        public static final AtomicBoolean BANK_IS_DOWN = new AtomicBoolean();
+        public static final List<String> DONE = new CopyOnWriteArrayList<>();
+
+        @WithLock(name = "order", key = "#order", waitAtMost = "5m")
+        @Transactional
+        public void charge(String order, CompletableFuture<?> bank) {
+            bank.join();
+        }
+
+        @CausalListener(topic = "invoices", name = "bookkeeper", attempts = 2)
+        public void book(String invoice) {
+            callBank("booked " + invoice);
+        }
+
+        @AtomicOperation(name = "ship", id = "#order", rollback = "refund")
+        @WithLock(name = "parcel", key = "#order")
+        public void ship(String order) {
+            throw new IllegalStateException("No parcel");
+        }
+
+        public void refund(String order, RollbackContext context) {
+            callBank(
+                    "refunded " + order + " under " + context.lease().resource().name());
+        }
+
+        private static void callBank(String what) {
+            if (BANK_IS_DOWN.get()) {
+                throw new IllegalStateException("The bank is down");
+            }
+            DONE.add(what);
+        }
+    }
+}
