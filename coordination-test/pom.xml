@@ -85,7 +85,7 @@
 
     <profiles>
         <profile>
-            <!-- Mutates the rules of leases; see docs/testing.md -->
+            <!-- Mutates the rules of leases; see scripts/soak -->
             <id>pit</id>
             <build>
                 <plugins>

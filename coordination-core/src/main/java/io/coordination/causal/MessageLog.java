@@ -44,8 +44,7 @@ final class MessageLog implements MessageObserver {
                 ? "its payload cannot be read as the type that the subscriber has declared"
                 : "its handler has failed " + letter.attempts() + " times";
         log.error(
-                "{} has given up {} of topic {}: {}. Later messages are handled. Correct the cause, and publish the message"
-                        + " again if it is still needed.",
+                "{} has given up {} of topic {}: {}. Later messages are handled. Correct the cause, and give the dead letter again if it is still needed.",
                 letter.subscriber(),
                 letter.id(),
                 letter.topic(),

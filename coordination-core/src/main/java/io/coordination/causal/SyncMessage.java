@@ -58,7 +58,7 @@ sealed interface SyncMessage {
 
         public Progress {
             if (handled > delivered || deliveredAround > delivered || handledAround > handled) {
-                throw new IllegalArgumentException("Nobody has handled more than there is.");
+                throw new IllegalArgumentException("The number of handled messages exceeds that of delivered ones.");
             }
         }
 

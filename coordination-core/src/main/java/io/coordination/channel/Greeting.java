@@ -56,7 +56,7 @@ public record Greeting(SortedMap<String, String> fields) {
         try {
             return new ProcessId(required(NODE), Long.parseLong(required(INCARNATION)));
         } catch (IllegalArgumentException e) {
-            throw new LinkRefusedException(Cause.MALFORMED, "it says nothing usable of who it is: " + e.getMessage());
+            throw new LinkRefusedException(Cause.MALFORMED, "its identity is not valid: " + e.getMessage());
         }
     }
 

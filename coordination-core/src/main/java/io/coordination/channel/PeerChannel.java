@@ -295,7 +295,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
                     // The other end has another version or other settings. The link is kept for what both have.
                     refused(
                             Cause.DESTINATION,
-                            "nobody here takes messages for \"" + destination
+                            "this instance has no receiver for \"" + destination
                                     + "\", and they are dropped. Have the same features switched on everywhere.",
                             from.toString());
                 } else {

@@ -130,7 +130,7 @@ final class Election {
         backoff.reserve(null, now);
         if (isAlone()) {
             backoff.reserve(self, now);
-            takeLease("nobody leads, and there is nobody to ask");
+            takeLease("there is no leader, and no link");
         } else {
             go(Phase.CANDIDATE, "nobody leads");
             outlet.takeLock();
@@ -157,7 +157,7 @@ final class Election {
         if (ballot.isLocked()) {
             retreat(ElectionOutcome.LOCK_LOST, "the lock of the election was lost");
         } else if (phase == Phase.CANDIDATE) {
-            abandon("the lock of the election was not to be had");
+            abandon("the lock of the election was not acquired");
         }
     }
 
@@ -266,7 +266,7 @@ final class Election {
             view.sendAll(new Resigned(term, null));
             backoff.endAt(isAlone() ? now : now + window);
         } else if (phase == Phase.DECIDED && backoff.isReservedFor(self)) {
-            retreat(ElectionOutcome.NOT_TAKEN, "the lease was not to be had");
+            retreat(ElectionOutcome.NOT_TAKEN, "the lease was not acquired");
         }
     }
 

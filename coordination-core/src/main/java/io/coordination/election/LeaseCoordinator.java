@@ -120,9 +120,7 @@ final class LeaseCoordinator implements InstanceCoordinator {
             throw new NotLeaderException(
                     group,
                     "This instance does not lead \"" + group + "\""
-                            + (leader == null
-                                    ? ", and nobody does at the moment."
-                                    : ": " + leader.process() + " does."));
+                            + (leader == null ? ", and the group has no leader." : ": " + leader.process() + " does."));
         }
         try (LeaseFrame frame = term.lease().enter()) {
             return body.run(term);

@@ -28,8 +28,8 @@ record Refusal(
                         + " Raise wait-at-most, shorten the work done under the lock, or handle this exception.";
             case STORE_UNAVAILABLE ->
                 notAcquired + " within " + waited.toMillis()
-                        + " ms: the store that arbitrates did not answer (" + cause
-                        + "). Nothing is held. Try again; if it goes on, look at what arbitrates.";
+                        + " ms: the store did not answer (" + cause
+                        + "). Nothing is held. Try again; if it keeps failing, check the store.";
             case FULL ->
                 notAcquired + ": this instance already has as many waiters or resources as it may have."
                         + " Let fewer callers in at once, shorten wait-at-most, or raise the limits.";

@@ -11,7 +11,7 @@ public final class StaleTokenException extends CoordinationException {
     public StaleTokenException(Resource resource, FencingToken token) {
         super(
                 "The write to " + resource + " with token " + token + " was refused: a later holder of the lease has"
-                        + " written. The lease of this writer has ended; roll back, and do the work anew if it is still"
+                        + " written. The lease of this writer has ended; roll back, and repeat the work if it is still"
                         + " needed.",
                 null);
     }

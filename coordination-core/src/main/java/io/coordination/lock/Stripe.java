@@ -202,7 +202,7 @@ final class Stripe {
             try {
                 runner.accept(effect);
             } catch (RuntimeException | Error failed) {
-                log.error("{} failed; what follows goes on. Please report this as a bug.", effect, failed);
+                log.error("{} failed. Later steps still run. Please report this as a bug.", effect, failed);
             }
             enter();
             try {

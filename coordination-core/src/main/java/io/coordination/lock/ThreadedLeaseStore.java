@@ -202,7 +202,7 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
                 call.run();
             } catch (RuntimeException | Error broken) {
                 log.error(
-                        "An answer about {} could not be dealt with; what follows goes on. Please report this as a bug.",
+                        "An answer about {} could not be dealt with. Later steps still run. Please report this as a bug.",
                         resource,
                         broken);
             }

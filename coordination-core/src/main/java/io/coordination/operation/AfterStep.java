@@ -102,7 +102,7 @@ final class AfterStep implements Effects {
         RunningBody inside = rollback == null ? call.inside : call.undoing;
         Throwable stack = inside == null ? null : inside.stack();
         log.warn(
-                "{} {} ({}) does not leave although it was told to {} ago; {}. Its turn is held as onAbandoned={} says. Make it"
+                "{} {} ({}) still runs although it was cancelled {} ago; {}. Its turn is held as onAbandoned={} says. Make it"
                         + " heed {}.",
                 rollback == null ? "The operation" : "The rollback of",
                 turn.id,

@@ -71,7 +71,7 @@ final class Nesting {
         Run run = outer.run;
         if (run == null || !run.isBodyInside() && !run.isUndoing()) {
             throw new IllegalStateException("The operation " + call.name() + " cannot run within " + outer.id
-                    + ", whose body has left. Begin it before the body ends, or give it to the executor.");
+                    + ", whose body has returned. Begin it before the body ends, or give it to the executor.");
         }
         Throwable why = run.isBodyInside() ? outer.cancellation() : null;
         if (why != null) {

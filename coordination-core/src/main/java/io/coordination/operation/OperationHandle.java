@@ -43,7 +43,7 @@ public interface OperationHandle<T extends @Nullable Object> {
 
     /**
      * Has the operation end. One whose turn has not come never begins; the body of one that runs is interrupted, and
-     * what it did is undone after it has left.
+     * its rollback runs after it has returned.
      *
      * @return false if the caller has been told something else already
      */

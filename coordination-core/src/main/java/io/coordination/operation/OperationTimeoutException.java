@@ -35,7 +35,7 @@ public final class OperationTimeoutException extends CoordinationException {
 
     static OperationTimeoutException running(Turn turn, Duration ran, boolean isUndone) {
         String message = "The operation " + turn + " did not end within " + ran.toMillis() + " ms. It was told to stop"
-                + (isUndone ? "; what it did is undone after it has left" : ", and has no rollback: what it did stays")
+                + (isUndone ? "; its rollback runs after it has returned" : ", and has no rollback: what it did stays")
                 + ". Raise its time-out, or make it heed interrupts.";
         return new OperationTimeoutException(turn, message, ran, Phase.RUNNING);
     }

@@ -159,7 +159,7 @@ final class Submission {
         return switch (refused.reason()) {
             case QUEUE_FULL ->
                 "the queue of " + executor + " is full: " + size(rules)
-                        + ". Give it again later, enlarge the queue, or have those who give operations wait.";
+                        + ". Submit it again later, enlarge the queue, or set when-full to wait.";
             case DUPLICATE ->
                 "an operation of this id is not over yet. Use another id, or say with whenDuplicate"
                         + " that this one joins or replaces that one.";

@@ -78,7 +78,7 @@ final class UnseenWaits {
 
     private void warn(OperationCall<?> awaited) {
         log.warn(
-                "The operation {} ({}) seems to wait for {} ({}), which it gave to the executor itself and whose turn has not"
+                "The operation {} ({}) seems to wait for {} ({}), which it has submitted and whose turn has not"
                         + " come. It does so in a way that lends no turn: if that one needs the turn of this one, both wait"
                         + " until the time of this one is up. Wait for each with await(), get() or join() of its handle or its"
                         + " result(), not of what was built on that; or run it with OperationContext.execute(...).",

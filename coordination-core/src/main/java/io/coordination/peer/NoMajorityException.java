@@ -24,7 +24,7 @@ public final class NoMajorityException extends CoordinationException {
                 silent.stream().filter(voter -> !refusals.containsKey(voter)).toList();
         if (!unheard.isEmpty()) {
             message += " Silent: " + unheard
-                    + ". Check that they run and can be reached; what links say is in the log of io.coordination.channel.";
+                    + ". Check that they run and can be reached; the log of io.coordination.channel has the state of the links.";
         }
         return new NoMajorityException(refusals.entrySet().stream()
                 .filter(refusal -> silent.contains(refusal.getKey()))

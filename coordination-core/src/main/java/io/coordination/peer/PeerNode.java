@@ -210,7 +210,7 @@ class PeerNode {
         }
         return member.rules().mayAsk(isIn())
                 ? null
-                : "it has started lately, and takes locks when it has read from the other voters, or has waited for as long"
+                : "it has just started, and takes locks when it has read from the other voters, or has waited for as long"
                         + " as a vote can last that it gave before.";
     }
 

@@ -31,7 +31,7 @@ public final class EffectQueue {
                     effect.run();
                 } catch (RuntimeException | Error failed) {
                     log.error(
-                            "A listener or the network failed; what follows goes on. Please report this as a bug.",
+                            "A listener or the network failed. Later steps still run. Please report this as a bug.",
                             failed);
                 }
             }

@@ -26,7 +26,7 @@ final class DefinitionRules {
             Map<S, List<Transition<S, E>>> all) {
         List<String> problems = new ArrayList<>();
         if (initial == null) {
-            problems.add("nothing says where it begins. Name an initial state.");
+            problems.add("it has no initial state. Name one.");
         }
         declared.forEach((state, transitions) -> {
             if (ends.contains(state) && !transitions.isEmpty()) {

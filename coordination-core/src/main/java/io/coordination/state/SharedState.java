@@ -255,16 +255,12 @@ final class SharedState<S, E> {
                 pending.to(),
                 from,
                 recovery == null
-                        ? "The definition of this instance does not say how to undo what was done: look after it."
+                        ? "The definition of this instance has no recovery for this transition: undo it by hand."
                         : "What was done is undone now.");
         if (transition != null && recovery != null) {
             recovery.work()
                     .run(Context.withoutRollback(
-                            key,
-                            from,
-                            transition.to(),
-                            transition.event(),
-                            "What undoes the work of another instance is not undone itself."));
+                            key, from, transition.to(), transition.event(), "A recovery action has no rollback."));
         }
         leave();
     }

@@ -26,7 +26,7 @@ public final class StateDefinitionBuilder<S, E> {
 
     StateDefinitionBuilder(String name) {
         if (Objects.requireNonNull(name, "name").isBlank()) {
-            throw new IllegalArgumentException("States are the states of something, which has a name.");
+            throw new IllegalArgumentException("A state definition needs a name.");
         }
         this.name = name;
     }

@@ -28,7 +28,7 @@ final class StateLog implements StateObserver {
     @Override
     public void notUndone(AtomicStateManager<?, ?> of, TransitionRecord<?> transition, Throwable failure) {
         log.error(
-                "{}: what was done from {} to {} could not be undone, and somebody has to look after it. The state is {} as before.",
+                "{}: what was done from {} to {} could not be undone, so undo it by hand. The state is {} as before.",
                 of.name(),
                 transition.from(),
                 transition.to(),

@@ -84,7 +84,7 @@ public final class TransitionBuilder<S, E> {
      */
     public TransitionBuilder<S, E> recover(Duration after, Work<S, E> work) {
         if (Objects.requireNonNull(after, "after").isNegative() || after.isZero()) {
-            throw new IllegalArgumentException("Actions take longer than zero, but were to take " + after + ".");
+            throw new IllegalArgumentException("The time limit of actions must be above zero, but is " + after + ".");
         }
         recovery = new Recovery<>(after, Objects.requireNonNull(work, "work"));
         return this;

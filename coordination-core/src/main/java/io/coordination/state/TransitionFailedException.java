@@ -27,7 +27,7 @@ public final class TransitionFailedException extends CoordinationException {
         return switch (result.status()) {
             case NOT_PERMITTED -> "nothing leads there. Ask canFire, or add a transition.";
             case GUARD_REJECTED -> "a condition is not true.";
-            case GUARD_ERROR -> "a condition cannot be told, as its guard has failed.";
+            case GUARD_ERROR -> "a guard threw an exception.";
             case ACTION_FAILED -> "an action has failed." + UNDONE;
             case TIMED_OUT -> "its actions took too long." + UNDONE;
             case CONFLICT -> "another instance was first." + UNDONE + " Look at the state that is there now.";

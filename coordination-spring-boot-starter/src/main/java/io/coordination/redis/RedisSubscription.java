@@ -110,7 +110,7 @@ final class RedisSubscription implements Runnable, MessageListener, Subscription
                 subscription.close();
             }
         } catch (RuntimeException e) {
-            log.debug("Redis could not be told that nobody listens any more", e);
+            log.debug("Unsubscribing from Redis failed", e);
         }
     }
 }

@@ -95,7 +95,9 @@ final class Hub {
             }
         } catch (IOException e) {
             if (server.isOpen()) {
-                LOG.warn("Somebody who dialed in was not let in: {}. Trying again in a second.", Texts.failure(e));
+                LOG.warn(
+                        "An incoming connection could not be accepted: {}. Trying again in a second.",
+                        Texts.failure(e));
                 pause(key);
             }
         }
@@ -116,7 +118,7 @@ final class Hub {
             var channel = certificates == null ? socket : certificates.server(socket);
             connections.add(new Connection(loop, socket, channel, remote, certificates != null, IncomingRequest::new));
         } catch (IOException gone) {
-            LOG.debug("Somebody who dialed in was gone at once.", gone);
+            LOG.debug("An incoming connection was closed at once.", gone);
             close(socket);
         }
     }

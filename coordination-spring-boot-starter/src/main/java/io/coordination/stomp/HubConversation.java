@@ -187,7 +187,7 @@ final class HubConversation implements Conversation {
         } else if (frame instanceof Frame.Accepted) {
             String id = proofReceipt;
             if (id == null) {
-                throw new IllegalArgumentException("Nobody is accepted who has proven nothing.");
+                throw new IllegalArgumentException("A link cannot be accepted before its proof.");
             }
             isAccepted = true;
             return List.of(receipt(id));

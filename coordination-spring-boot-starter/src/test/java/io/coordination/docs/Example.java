@@ -51,7 +51,7 @@ record Example(String page, long line, String language, String text) {
         }
     }
 
-    /** {@code messages-spring.md} is {@code MessagesSpring}. */
+    /** {@code durable-messages.md} is {@code DurableMessages}. */
     String titleOfPage() {
         String file = page.substring(page.lastIndexOf('/') + 1, page.lastIndexOf('.'));
         return Pattern.compile("(?:^|-)(\\w)")

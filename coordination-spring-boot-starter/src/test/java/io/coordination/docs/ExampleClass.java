@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import javax.tools.SimpleJavaFileObject;
 
 /**
- * A Java example as a class. What begins like a member of a class is one; the rest is the body of a method. <code>{ ... }</code> stands for any body. Around it are
- * the imports below, its own, and the members of {@link Surroundings}, or of the class named like the page: {@code StateSurroundings} for {@code state.md}.
+ * A Java example as a class. What begins like a member of a class is one; the rest is the body of a method.  Around it are
+ * the imports below, its own, and the members of {@link Surroundings}.
  */
 final class ExampleClass extends SimpleJavaFileObject {
 
@@ -56,7 +56,7 @@ final class ExampleClass extends SimpleJavaFileObject {
     ExampleClass(Example example) {
         super(URI.create("string:///io/coordination/docs/" + nameOf(example) + ".java"), Kind.SOURCE);
         this.example = example;
-        String text = example.text().replace("{ ... }", "{ throw new UnsupportedOperationException(); }");
+        String text = example.text();
         String ownImports =
                 OWN_IMPORT.matcher(text).results().map(MatchResult::group).collect(Collectors.joining());
         StringBuilder members = new StringBuilder();
@@ -68,21 +68,12 @@ final class ExampleClass extends SimpleJavaFileObject {
             statements.append(isMember ? asManyLines : piece).append("\n\n");
         }
         lines = members.chars().filter(c -> c == '\n').count();
-        source = "package io.coordination.docs; " + IMPORTS + ownImports + "class " + nameOf(example) + " extends "
-                + surroundingsOf(example).getSimpleName() + " {\n" + members + "void example() throws Exception {"
-                + statements + "}}";
+        source = "package io.coordination.docs; " + IMPORTS + ownImports + "class " + nameOf(example)
+                + " extends Surroundings {\n" + members + "void example() throws Exception {" + statements + "}}";
     }
 
-    private static String nameOf(Example example) {
+    static String nameOf(Example example) {
         return example.titleOfPage() + example.line();
-    }
-
-    private static Class<?> surroundingsOf(Example example) {
-        try {
-            return Class.forName("io.coordination.docs." + example.titleOfPage() + "Surroundings");
-        } catch (ClassNotFoundException e) {
-            return Surroundings.class;
-        }
     }
 
     @Override

@@ -2,22 +2,21 @@ package io.coordination.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.awaitility.Awaitility.await;
 
-import io.coordination.spring.autoconfigure.AnnotatedMethodsAutoConfiguration;
-import io.coordination.spring.autoconfigure.CoordinationAutoConfiguration;
-import io.coordination.spring.autoconfigure.CoordinationElectionAutoConfiguration;
-import io.coordination.spring.autoconfigure.CoordinationMessagesAutoConfiguration;
+import io.coordination.annotation.CausalListener;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.election.InstanceCoordinator;
 import io.coordination.spring.autoconfigure.CoordinationProperties;
-import io.coordination.spring.autoconfigure.JdbcInboxAutoConfiguration;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
@@ -26,53 +25,78 @@ import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
-import org.springframework.beans.factory.support.BeanDefinitionRegistry;
-import org.springframework.beans.factory.support.RootBeanDefinition;
-import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.env.YamlPropertySourceLoader;
-import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
-import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.core.io.ByteArrayResource;
 
-/** Examples on the pages of {@code docs} and in the README are right: code compiles, annotations pass the checks at start-up, properties exist. */
+/** Examples on the pages of {@code docs} and in the README are right: code runs in an application, and properties exist. */
 class ExamplesTests {
 
-    @Test
-    void codeCompilesAndItsAnnotationsWork(@TempDir Path classes) throws Exception {
-        List<ExampleClass> examples =
-                Example.in("java").stream().map(ExampleClass::new).toList();
+    private static final Pattern WORK = Pattern.compile("(?:orders|payments|seats)\\.(?!refund)(\\w+)\\(");
 
-        assertThat(compile(examples, classes)).isEmpty();
+    @EnableAutoConfiguration
+    static class Application {}
 
-        try (var loader = new URLClassLoader(
-                new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())) {
-            List<Class<?>> types = typesIn(classes, loader);
+    @TestFactory
+    Stream<DynamicTest> codeRunsAndReachesItsWork(@TempDir Path classes) throws IOException {
+        List<Example> examples = Example.in("java");
+        assertThat(compile(examples.stream().map(ExampleClass::new).toList(), classes))
+                .isEmpty();
+        return examples.stream().map(example -> DynamicTest.dynamicTest(example.at(0), () -> run(example, classes)));
+    }
+
+    private static void run(Example example, Path classes) throws Exception {
+        try (var loader = new URLClassLoader(new URL[] {classes.toUri().toURL()}, Example.class.getClassLoader())) {
+            Class<?> type = loader.loadClass("io.coordination.docs." + ExampleClass.nameOf(example));
             new ApplicationContextRunner()
-                    .withConfiguration(AutoConfigurations.of(
-                            AopAutoConfiguration.class,
-                            DataSourceAutoConfiguration.class,
-                            DataSourceTransactionManagerAutoConfiguration.class,
-                            CoordinationAutoConfiguration.class,
-                            CoordinationElectionAutoConfiguration.class,
-                            CoordinationMessagesAutoConfiguration.class,
-                            JdbcInboxAutoConfiguration.class,
-                            AnnotatedMethodsAutoConfiguration.class))
+                    .withClassLoader(loader)
+                    .withUserConfiguration(type, Surroundings.Shop.class, Application.class)
                     .withPropertyValues(
-                            "coordination.store=local",
-                            "coordination.election.groups.expiry.may-lead=false",
+                            "coordination.store=jdbc",
+                            "coordination.peers.enabled=false",
+                            "coordination.election.groups.expiry.priority=0",
+                            "coordination.messages.topics.sales.publish=durable",
                             "spring.datasource.generate-unique-name=true")
-                    .withInitializer(context -> context.addBeanFactoryPostProcessor(lazily(types)))
-                    .run(context -> assertThat(context).hasNotFailed());
+                    .run(context -> {
+                        await().until(() ->
+                                context.getBean(InstanceCoordinator.class).isLeader("expiry"));
+                        for (Method method : type.getDeclaredMethods()) {
+                            call(method, context);
+                        }
+                        List<String> done = context.getBean(Surroundings.Shop.class).done;
+                        WORK.matcher(example.text())
+                                .results()
+                                .forEach(work -> await().untilAsserted(() ->
+                                        assertThat(done).anyMatch(line -> line.startsWith(work.group(1)))));
+                    });
+        }
+    }
+
+    /** A listener of orders gets one as a message. Other listeners get what their example publishes. */
+    private static void call(Method method, ApplicationContext context) throws Exception {
+        CausalListener listener = method.getAnnotation(CausalListener.class);
+        if (listener != null && method.getParameterTypes()[0] == Surroundings.Order.class) {
+            Object unused =
+                    context.getBean(CrossInstanceSynchronizer.class).publish(listener.topic(), Surroundings.ORDER);
+        } else if (listener == null && !method.isSynthetic() && !method.isAnnotationPresent(Bean.class)) {
+            method.setAccessible(true);
+            method.invoke(
+                    context.getBean(method.getDeclaringClass()),
+                    Stream.of(method.getParameterTypes())
+                            .map(type -> type == long.class ? Surroundings.ORDER.id() : Surroundings.ORDER)
+                            .toArray());
         }
     }
 
@@ -110,25 +134,5 @@ class ExamplesTests {
         return problem.getSource() instanceof ExampleClass example
                 ? example.placeOf(problem.getLineNumber()) + ": " + message
                 : message;
-    }
-
-    private static List<Class<?>> typesIn(Path classes, ClassLoader loader) throws IOException, ClassNotFoundException {
-        List<Class<?>> types = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(classes)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                String name = classes.relativize(file).toString().replace('/', '.');
-                types.add(loader.loadClass(name.substring(0, name.lastIndexOf('.'))));
-            }
-        }
-        return types;
-    }
-
-    /** Added when configuration classes have been read, so that {@code @Bean} methods of examples add nothing. */
-    private static BeanFactoryPostProcessor lazily(List<Class<?>> types) {
-        return factory -> types.stream().filter(type -> !type.isInterface()).forEach(type -> {
-            var definition = new RootBeanDefinition(type);
-            definition.setLazyInit(true);
-            ((BeanDefinitionRegistry) factory).registerBeanDefinition(type.getName(), definition);
-        });
     }
 }

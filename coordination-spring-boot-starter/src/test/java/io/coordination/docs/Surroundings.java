@@ -1,162 +1,102 @@
 package io.coordination.docs;
 
-import io.coordination.ProcessId;
 import io.coordination.causal.CrossInstanceSynchronizer;
-import io.coordination.causal.PayloadCodec;
-import io.coordination.causal.StateTransfer;
-import io.coordination.channel.Channel;
 import io.coordination.connection.ConnectionStateSynchronizer;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.jdbc.JdbcFencingGuard;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.FencingToken;
-import io.coordination.lock.Resource;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.state.SharedStates;
-import io.coordination.state.StateManagers;
-import java.util.concurrent.locks.Lock;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.springframework.beans.factory.annotation.Autowired;
 
-/** What {@linkplain ExampleClass examples} name and do not define. Nothing of it is ever called. */
+/** The names that {@linkplain ExampleClass examples} use and do not define. */
 public abstract class Surroundings {
+    static final Order ORDER = new Order(17, "ada");
 
+    @Autowired
     protected DistributedLockManager locks;
+
+    @Autowired
     protected JdbcFencingGuard guard;
+
+    @Autowired
     protected AtomicOperationExecutor operations;
+
+    @Autowired
     protected CrossInstanceSynchronizer messages;
+
+    @Autowired
     protected InstanceCoordinator coordinator;
+
+    @Autowired
     protected ConnectionStateSynchronizer connections;
+
+    @Autowired
     protected SharedStates shared;
-    protected StateManagers states;
 
-    protected ProcessId self;
-    protected Channel channel;
-    protected PayloadCodec codec;
+    @Autowired
+    protected Shop orders;
 
-    protected Orders orders;
-    protected Payments payments;
-    protected Carrier carrier;
-    protected Customers customers;
-    protected Seats seats;
-    protected Table<Sale> books;
-    protected Shipments shipments;
-    protected OpenCases openCases;
-    protected Board board;
+    @Autowired
+    protected Shop payments;
 
-    protected Order order;
-    protected Resource seat;
-    protected SeatReserved reserved;
-    protected String mail;
+    @Autowired
+    protected Shop seats;
 
-    protected Redisson redisson;
-    protected LockRegistry registry;
-    protected Mutex mutex;
-    protected Roles roles;
+    protected final Order order = ORDER;
 
     public record Order(long id, String customer) {}
 
-    public record Receipt(String number) {}
+    public record Receipt(long order) {}
 
-    public record Seat(long id) {}
-
-    public record Ticket(Seat seat) {}
-
-    public record Price(String article, long cents) {}
-
-    public record Sale(Seat seat) {}
-
-    public record SeatReserved(String seat, String customer) {}
-
-    public interface Orders {
-
-        void ship(long id);
-
-        void findForUpdate(long id);
-
-        boolean hasLabel(long id);
-
-        void setLabel(long id, String label);
-
-        int expire();
-
-        int expire(FencingToken term);
+    public enum Status {
+        RESERVED,
+        PAID
     }
 
-    public interface Payments {
-
-        Receipt charge(Order order);
-
-        void refund(Order order);
+    public enum Event {
+        PAY
     }
 
-    public interface Carrier {
+    /** The work of the application. It notes that an example has reached it. */
+    public static class Shop {
 
-        String printLabel(long id);
-    }
+        final List<String> done = new CopyOnWriteArrayList<>();
 
-    public interface Customers {
-
-        boolean existsByMail(String mail);
-
-        void insert(String mail);
-    }
-
-    public interface Seats {
-
-        void sell(String seat, FencingToken token);
-    }
-
-    public interface Table<T> {
-
-        void insert(T row);
-    }
-
-    public interface Shipments {
-
-        void insert(long id, long token);
-    }
-
-    public interface OpenCases {
-
-        void insert(String id, String name, String failure);
-    }
-
-    public interface Board extends StateTransfer<Seats> {
-
-        void reserve(SeatReserved reserved);
-    }
-
-    @SuppressWarnings("serial")
-    public static class MailIsTaken extends RuntimeException {
-
-        public MailIsTaken(String mail) {
-            super(mail);
+        public void ship(long id) {
+            done.add("ship " + id);
         }
-    }
 
-    /** As much of other products as is needed to leave them. */
-    public interface Redisson {
+        public void invoice() {
+            done.add("invoice");
+        }
 
-        RLock getLock(String name);
-    }
+        public boolean expire() {
+            return done.add("expire");
+        }
 
-    public interface RLock extends Lock {}
+        public boolean accepts(Order order) {
+            return done.add("accepts " + order);
+        }
 
-    public interface LockRegistry {
+        public Receipt charge(Order order) {
+            done.add("charge " + order);
+            return new Receipt(order.id());
+        }
 
-        Lock obtain(Object key);
-    }
+        public void refund(Order order) {
+            done.add("refund " + order);
+        }
 
-    public interface Mutex {
+        public void sell(String seat, FencingToken token) {
+            done.add("sell " + seat + " " + token);
+        }
 
-        void acquire() throws Exception;
-
-        void release() throws Exception;
-    }
-
-    public interface Roles {
-
-        void startLifecyclesInRole(String role);
-
-        void stopLifecyclesInRole(String role);
+        public void mark(String seat) {
+            done.add("mark " + seat);
+        }
     }
 }

@@ -97,7 +97,7 @@ class CutDatabaseTests {
                 .isThrownBy(() -> locks.acquire(SEAT, OPTIONS))
                 .satisfies(refused ->
                         assertThat(refused.reason()).isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE))
-                .withMessageContaining("the store that arbitrates did not answer");
+                .withMessageContaining("the store did not answer");
         assertThat(store.problem()).isNotNull();
 
         wire.heal();

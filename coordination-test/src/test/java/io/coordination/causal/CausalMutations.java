@@ -51,7 +51,7 @@ final class CausalMutations {
                 }),
                 new Mutation(
                         "a restarted process is taken for the one before",
-                        ".*Nobody has handled more than there is.*|.* cannot publish .*|.* there is none of.*|.* has not handled .*|.* that it has handled",
+                        ".*The number of handled messages exceeds that of delivered ones.*|.* cannot publish .*|.* there is none of.*|.* has not handled .*|.* that it has handled",
                         new CausalRules() {
                             @Override
                             ProcessId sender(MessageId id) {

@@ -243,7 +243,7 @@ class CoordinatorTests {
     void whatIsWrongIsSaidInWords() {
         assertThatThrownBy(() -> coordinator.callAsLeader(GROUP, now -> "not run"))
                 .isInstanceOf(NotLeaderException.class)
-                .hasMessage("This instance does not lead \"expiry\", and nobody does at the moment.");
+                .hasMessage("This instance does not lead \"expiry\", and the group has no leader.");
         assertThatThrownBy(() -> coordinator.handOver(GROUP, "other")).isInstanceOf(NotLeaderException.class);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> coordinator.isLeader("expirry"))

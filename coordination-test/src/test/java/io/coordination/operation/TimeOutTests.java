@@ -61,7 +61,7 @@ class TimeOutTests {
 
         OperationHandle<String> undone = ops.submitAndEnter(slow.withRollback(undo -> {}));
         ops.time.advance(SECOND);
-        assertThatThrownBy(undone::await).hasMessageContaining("what it did is undone after it has left");
+        assertThatThrownBy(undone::await).hasMessageContaining("its rollback runs after it has returned");
         assertThat(report(undone).rollbacks()).hasSize(1);
     }
 

@@ -29,7 +29,9 @@ class NamedTestsTests {
         String all = String.join("\n", sources.values());
         List<String> missing = new ArrayList<>();
         int named = 0;
-        for (Path page : files(PROJECT.resolve("docs"), ".md")) {
+        List<Path> pages = new ArrayList<>(files(PROJECT.resolve("docs"), ".md"));
+        pages.add(PROJECT.resolve("CONTRIBUTING.md"));
+        for (Path page : pages) {
             Matcher test = TEST.matcher(Files.readString(page));
             while (test.find()) {
                 named++;

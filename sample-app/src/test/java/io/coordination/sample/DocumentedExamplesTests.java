@@ -26,7 +26,7 @@ class DocumentedExamplesTests {
                 .map(DocumentedExamplesTests::withoutSpace)
                 .reduce("", String::concat);
 
-        List<String> examples = EXAMPLE.matcher(read(ROOT.resolve("docs/testing-your-application.md")))
+        List<String> examples = EXAMPLE.matcher(read(ROOT.resolve("docs/testing.md")))
                 .results()
                 .map(example -> example.group(1))
                 .toList();

@@ -103,8 +103,7 @@ public final class CoordinationHealthIndicator extends AbstractHealthIndicator {
         Throwable problem = asked.problem();
         if (problem != null) {
             builder.down().withDetail("storeProblem", problem.toString());
-            problems.add(
-                    "The store that arbitrates leases does not answer. Locks are not obtained until it does, and those held are lost when their leases run out.");
+            problems.add("The store does not answer. No lock is granted until it does, and held leases may expire.");
             // Without this call, an idle instance would not notice that the store answers again
             var unused = locks.acquireAsync(PROBE, LockOptions.defaults().withWaitAtMost(Duration.ZERO))
                     .thenAccept(Lease::close);
@@ -116,12 +115,12 @@ public final class CoordinationHealthIndicator extends AbstractHealthIndicator {
         if (counts.blocked()) {
             builder.outOfService();
             problems.add(
-                    "Operations wait, and all turns that they could get are taken by bodies that ran out of time and do not leave. /actuator/coordination names them.");
+                    "Operations wait, because bodies that have timed out still run and hold all turns. /actuator/coordination names them.");
         }
         if (operations.failedRollbacks() > 0) {
             problems.add(
                     operations.failedRollbacks()
-                            + " rollbacks have failed since the start. The log of io.coordination.operation names them; somebody has to undo by hand.");
+                            + " rollbacks have failed since the start. The log of io.coordination.operation names them. Repeat them, or undo the work by hand.");
         }
         builder.withDetail("abandonedOperations", counts.abandoned())
                 .withDetail("failedRollbacks", operations.failedRollbacks());
@@ -132,11 +131,11 @@ public final class CoordinationHealthIndicator extends AbstractHealthIndicator {
         if (state == PeerState.RECOVERING) {
             builder.outOfService();
             problems.add(
-                    "This instance has started lately and does not vote yet, because it may have forgotten a vote. That ends by itself.");
+                    "This instance has just started and does not vote yet, because it may have forgotten a vote. That ends by itself.");
         } else if (state == PeerState.SUPERSEDED) {
             builder.down();
             problems.add("Another process has taken the node id " + node.id()
-                    + ". Give each instance its own coordination.node-id, and start this one anew.");
+                    + ". Give each instance its own coordination.node-id, and restart this one.");
         } else if (!peers.hasQuorum()) {
             builder.down();
             problems.add("Locks are not obtained: " + peers.quorum() + " of " + peers.voters()

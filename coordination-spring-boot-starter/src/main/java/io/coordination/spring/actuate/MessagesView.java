@@ -53,7 +53,8 @@ public final class MessagesView {
         return switch (status.state()) {
             case JOINING -> state + ": it looks for a point at which to begin; subscribers are given nothing yet";
             case RESYNCING ->
-                state + ": it has missed what nobody has any more, and takes over where another instance is";
+                state
+                        + ": it has missed messages that are no longer kept, and takes over the state of another instance";
             case JOINED -> state + leftBehind(status);
             case NEW, CLOSED -> state;
         };

@@ -127,7 +127,7 @@ public final class CoordinationMetricsAutoConfiguration {
                         .register(registry));
         beans.getBeanProvider(Outbox.class)
                 .ifUnique(outbox -> Gauge.builder("coordination.messages.outbox", outbox, Outbox::size)
-                        .description("Durable messages that not everybody has handled")
+                        .description("Durable messages that not all instances have handled")
                         .register(registry));
         beans.getBeanProvider(InstanceCoordinator.class)
                 .ifUnique(coordinator -> beans.getBean(ElectionMeters.class).bindTo(registry, coordinator));

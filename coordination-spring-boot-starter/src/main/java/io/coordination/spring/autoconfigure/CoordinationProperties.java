@@ -25,8 +25,8 @@ import org.springframework.validation.Validator;
 /**
  * The properties under {@code coordination}. Binding checks all of them at once; what is wrong stops the application.
  *
- * @param nodeId Name of this instance, for people and for telling instances apart. Host name by default.
- * @param store What arbitrates leases: a majority of peers.members, a database, Redis, or this JVM. The members by default if there are any, else this JVM.
+ * @param nodeId Unique name of this instance. Host name by default.
+ * @param store Store that grants leases: a majority of peers.members, a database, Redis, or this JVM. The members by default if there are any, else this JVM.
  * @param peers The other instances.
  * @param locks Locks.
  * @param operations Operations.
@@ -153,8 +153,8 @@ public record CoordinationProperties(
      * @param address Network interface on which this instance listens. All by default.
      * @param ssl Certificates for both directions.
      * @param previousMembers Node ids of the voters before a change of members; to be given during the change.
-     * @param fresh Whether voters that all start anew may vote at once. Only where no earlier process can still run.
-     * @param secret What all instances know and nobody else does, at least 16 characters. Members need it, or an SSL bundle.
+     * @param fresh Whether voters that all restart together may vote at once. Only where no earlier process can still run.
+     * @param secret Shared secret of all members, at least 16 characters. Members need it, or an SSL bundle.
      * @param grant Longest time that a vote lasts; longer leases live by renewal. A voter that restarts may be silent so long.
      * @param dataDirectory Directory that survives restarts, where this voter keeps the bound of its tokens. Without one they rise by the wall clocks.
      * @param maxClockDifference By how much the wall clocks of two instances may differ.
@@ -246,7 +246,7 @@ public record CoordinationProperties(
     /**
      * Certificates of links.
      *
-     * @param bundle Name of the SSL bundle with which instances show each other who they are. Members need it, or a secret.
+     * @param bundle Name of the SSL bundle for mutual TLS. Members need it, or a secret.
      */
     public record Ssl(@Nullable String bundle) {}
 
@@ -258,14 +258,14 @@ public record CoordinationProperties(
      * @param retryInterval Least pause between two attempts of one waiter.
      * @param maxRetries Number of retry intervals to wait for a lease when no wait is given.
      * @param maximumHold How long a lease may be held: it ends then although its holder goes on.
-     * @param onLost What the loss of a lease does to the method under it: it runs on and the call ends with an exception, or its thread is interrupted as well.
-     * @param whenBusy What happens to a call whose lock others hold until the wait ends: it ends with an exception, or the method is left out.
-     * @param onStoreFailure What happens to a call when what arbitrates leases does not answer: it ends with an exception, the method is left out, or runs without its lock.
-     * @param minimumHold For how long others are kept out at least, though the holder is done before.
+     * @param onLost Whether a lost lease only fails the call at its end, or also interrupts the method.
+     * @param whenBusy Whether a call fails or is skipped when its lock stays busy.
+     * @param onStoreFailure Whether a call fails, is skipped, or runs without its lock when the store does not answer.
+     * @param minimumHold Least time for which a lock stays taken, even if its holder finishes earlier.
      * @param renew Whether leases renew themselves until they are released.
      * @param maximumWaiting Most acquisitions that may wait at a time, over all locks.
      * @param maximumResources Most locks that may be held or waited for at a time.
-     * @param names Settings for locks by their names; whatever is not set there is as for all locks.
+     * @param names Settings by lock name. They override annotations and the general settings.
      */
     public record Locks(
             @DefaultValue("30s") Duration lease,
@@ -301,10 +301,10 @@ public record CoordinationProperties(
      * @param retryInterval Least pause between two attempts of one waiter.
      * @param maxRetries Number of retry intervals to wait for a lease when no wait is given.
      * @param maximumHold How long a lease may be held: it ends then although its holder goes on.
-     * @param onLost What the loss of a lease does to the method under it: it runs on and the call ends with an exception, or its thread is interrupted as well.
-     * @param whenBusy What happens to a call whose lock others hold until the wait ends: it ends with an exception, or the method is left out.
-     * @param onStoreFailure What happens to a call when what arbitrates leases does not answer: it ends with an exception, the method is left out, or runs without its lock.
-     * @param minimumHold For how long others are kept out at least, though the holder is done before.
+     * @param onLost Whether a lost lease only fails the call at its end, or also interrupts the method.
+     * @param whenBusy Whether a call fails or is skipped when its lock stays busy.
+     * @param onStoreFailure Whether a call fails, is skipped, or runs without its lock when the store does not answer.
+     * @param minimumHold Least time for which a lock stays taken, even if its holder finishes earlier.
      * @param renew Whether leases renew themselves until they are released.
      */
     @ConfigurationPropertiesSource
@@ -327,10 +327,10 @@ public record CoordinationProperties(
      * @param lockTable Table in which coordination.store=jdbc keeps who holds which lock.
      * @param fenceTable Table in which the fencing guard keeps the largest token of each lock.
      * @param inboxTable Table in which subscribers keep which messages they have handled.
-     * @param stateTable Table in which states are kept that several instances change.
+     * @param stateTable Table of shared states.
      * @param initializeSchema When to create the tables at start-up: always, in embedded databases only, or never.
      * @param application Instances with the same one share locks, states, tokens and durable messages in these tables. The name of the application by default.
-     * @param outboxTable Table in which durable messages are until they are handled.
+     * @param outboxTable Table of durable messages.
      * @param mailboxTable Table that carries messages between instances without a direct link. PostgreSQL needs none.
      */
     public record Jdbc(
@@ -377,7 +377,7 @@ public record CoordinationProperties(
      * How Redis is used, with coordination.store=redis.
      *
      * @param connectionFactory Name of the RedisConnectionFactory bean to use, where there are several. The only or primary one by default.
-     * @param prefix What all keys begin with. Instances with the same one share their locks. "coordination:" and the name of the application by default.
+     * @param prefix Prefix of all keys. Instances with the same one share their locks. "coordination:" and the name of the application by default.
      * @param waitReplicas How many replicas have to know of a lease before it counts; 0 asks none.
      */
     public record Redis(

@@ -23,10 +23,10 @@ public record ElectionProperties(@DefaultValue Map<String, Group> groups) {
      *
      * @param priority Priority of this instance, from -1000 to 1000; the highest wins.
      * @param mayLead Whether this instance can be elected. If not, it only knows who leads.
-     * @param prefer Who is to lead: whoever does, until it ends, or the instance with the highest priority, to which a leader hands over.
+     * @param prefer Whether a leader stays until it ends, or hands over to an instance with a higher priority.
      * @param window How long candidates have to answer; an election is over sooner if all have.
      * @param lease How long leadership outlives a leader that has died; the same on all instances.
-     * @param stopWithin How long a leader that steps down waits for its work to end before it lets go all the same.
+     * @param stopWithin How long a leader that steps down waits for its work to end before it releases the lease anyway.
      */
     @ConfigurationPropertiesSource
     public record Group(

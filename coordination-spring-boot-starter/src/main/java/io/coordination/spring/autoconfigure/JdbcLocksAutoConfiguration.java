@@ -84,13 +84,13 @@ public final class JdbcLocksAutoConfiguration {
             store.check();
         } catch (IllegalStateException missing) {
             if (isLate) {
-                log.warn("Nobody gets a lock yet: {}", missing.getMessage());
+                log.warn("No lock is granted yet: {}", missing.getMessage());
             } else {
                 throw new InvalidConfigurationPropertyValueException(
                         "coordination.jdbc.lock-table", jdbc.lockTable(), String.valueOf(missing.getMessage()));
             }
         } catch (SQLException unavailable) {
-            log.warn("The database does not answer, and nobody gets a lock until it does: {}", unavailable.toString());
+            log.warn("The database does not answer, and no lock is granted until it does: {}", unavailable.toString());
         }
         HikariPools.warnOfOneConnection(dataSource);
         return store;

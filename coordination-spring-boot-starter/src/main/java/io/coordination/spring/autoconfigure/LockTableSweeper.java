@@ -45,7 +45,7 @@ final class LockTableSweeper implements AutoCloseable {
 
     private void sweep() {
         try {
-            log.debug("{} rows of locks were removed that nobody has had for a day", store.sweep(AGE));
+            log.debug("{} rows of locks were removed after a day without use", store.sweep(AGE));
         } catch (SQLException e) {
             log.warn("Old rows of locks could not be removed, which is tried again in an hour: {}", e.toString());
         }

@@ -20,7 +20,7 @@ import org.springframework.util.unit.DataSize;
  * @param unhandledBytes Most bytes of messages that this instance has published and not all others have handled.
  * @param bufferedBytes Most bytes of messages that came from others and are not handled.
  * @param patience How long others wait for an instance that is silent, or handles nothing, before they go on without it.
- * @param topics Settings for topics and their subscribers, by the names of topics; they go before what the code says.
+ * @param topics Settings by topic. They override those in the code.
  */
 public record MessageProperties(
         @DefaultValue("1024") int window,
@@ -40,7 +40,7 @@ public record MessageProperties(
      * @param attempts How often a message is given to a handler that fails, before it becomes a dead letter.
      * @param firstBackoff Pause after the first failure, doubled after each further one.
      * @param longestBackoff Longest pause after a failure.
-     * @param timeout How long a handler may take for one message before it is interrupted; it counts as failed then.
+     * @param timeout How long a handler may take for one message before it is interrupted.
      * @param publish When messages leave: now, after the commit of the transaction in which they are published, or then also if the instance ends in between.
      */
     @ConfigurationPropertiesSource

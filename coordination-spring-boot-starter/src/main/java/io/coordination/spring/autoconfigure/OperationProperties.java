@@ -16,19 +16,19 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param concurrency Number of operations that run at a time. Of more than one, one turn is kept for critical operations.
  * @param queueCapacity Number of operations that may wait for their turn or for others.
  * @param reservedForCritical Places of the queue that only critical operations get. A tenth by default.
- * @param whenFull What happens to an operation when the queue is full: it is refused, whoever gives it waits, or the youngest of a lower priority makes room.
- * @param offerTimeout How long whoever gives an operation waits for room, with when-full=wait.
- * @param agingInterval By how much longer one has to have waited to come before the next higher priority; 0 for never.
- * @param rememberedIds Number of operations that are over and whose ids others may still depend on.
+ * @param whenFull Whether a full queue rejects the operation, lets the caller wait, or evicts one of lower priority.
+ * @param offerTimeout How long a caller waits for room, with when-full=wait.
+ * @param agingInterval Waiting time that is worth one level of priority; 0 makes priorities strict.
+ * @param rememberedIds Number of ended operations whose ids are remembered for dependencies.
  * @param rememberFor How long the ids of operations that are over are remembered.
  * @param stallThreshold After how long without any movement a stall is reported.
  * @param priority How urgent an operation is.
  * @param timeout How long the body of an operation may take from its turn, at most 365 days; it cannot be 0.
  * @param queueTimeout How long the turn of an operation may take to come; it cannot be 0. Without limit by default.
  * @param deadline How long an operation may take from its submission to the end of its body; it cannot be 0. Without limit by default.
- * @param interrupt Whether a body that is to end is interrupted, beside being told by its context.
- * @param cancelGrace How long a body that is to end may take to leave before it counts as abandoned; 0 for at once.
- * @param onAbandoned What happens to the turn of a body that does not leave: it is held, others get the slot but not the key, or they get both.
+ * @param interrupt Whether cancellation interrupts the body.
+ * @param cancelGrace How long a cancelled body may still run before it counts as abandoned.
+ * @param onAbandoned Whether an abandoned body keeps its slot and key, only its key, or neither.
  * @param retries How often a body that threw is tried again in the same turn.
  * @param retryBackoff Pause before the first retry, doubled before each further one; 0 for none.
  * @param rollbackTimeout How long one rollback may take, with all its attempts; it cannot be 0.

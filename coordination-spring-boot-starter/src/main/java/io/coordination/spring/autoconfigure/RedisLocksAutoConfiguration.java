@@ -74,7 +74,7 @@ public final class RedisLocksAutoConfiguration {
         String warning = store.warning();
         Throwable problem = store.problem();
         if (problem != null) {
-            log.warn("Redis does not answer, and nobody gets a lock until it does: {}", problem.toString());
+            log.warn("Redis does not answer, and no lock is granted until it does: {}", problem.toString());
         } else if (warning != null) {
             log.warn(warning);
         }

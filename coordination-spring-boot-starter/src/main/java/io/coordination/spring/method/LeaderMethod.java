@@ -50,11 +50,11 @@ record LeaderMethod(String group, Elsewhere elsewhere, ReturnType result, Suppli
             switch (result) {
                 case STAGE, STAGE_OF_NOTHING, STAGE_OF_OPTIONAL, MONO, FLUX ->
                     problems.add("it returns " + method.getReturnType().getSimpleName()
-                            + ", and goes on after it has returned, when nobody would stop it. Do the work before it returns, or call"
+                            + ", and goes on after it has returned, so the end of the leadership could not stop it. Do the work before it returns, or call"
                             + " InstanceCoordinator.callAsLeader where it is done.");
                 case VALUE -> {
                     if (annotation.elsewhere() == Elsewhere.SKIP) {
-                        problems.add("a skipped call cannot be told from its result, which is "
+                        problems.add("a skipped call has no value for its return type, which is "
                                 + method.getReturnType().getSimpleName()
                                 + ". Return void or Optional, or set elsewhere to FAIL on the method.");
                     }

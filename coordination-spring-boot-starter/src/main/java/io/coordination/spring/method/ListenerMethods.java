@@ -145,7 +145,7 @@ final class ListenerMethods {
         }
         if (method.getReturnType() != void.class) {
             return "it returns " + method.getReturnType().getSimpleName()
-                    + ", which nobody would get or wait for. Let it return nothing; when it returns, the message is handled.";
+                    + ", which would be ignored. Let it return nothing; when it returns, the message is handled.";
         }
         Object bean = beans.getSingleton(beanName);
         boolean isPassedOn =

@@ -119,7 +119,7 @@ record LockedMethod(
 
         private static void checkSkips(String attribute, boolean skips, Method method, List<String> problems) {
             if (skips) {
-                problems.add("a skipped call cannot be told from its result, which is "
+                problems.add("a skipped call has no value for its return type, which is "
                         + method.getReturnType().getSimpleName()
                         + ". Return void, Optional, Mono, Flux, or a CompletionStage of Void or Optional, or set "
                         + attribute

@@ -157,9 +157,8 @@ record OperationMethod(
                                 + " out, or put Flux.retry where it is harmless.");
             }
             if (options.whenDuplicate() == WhenDuplicate.JOIN) {
-                problems.add(
-                        "whenDuplicate: nobody can join a Flux, as values of it have been passed on by then. Use REJECT or"
-                                + " REPLACE, or return a Mono.");
+                problems.add("whenDuplicate: a Flux cannot be joined, as it has already emitted values. Use REJECT or"
+                        + " REPLACE, or return a Mono.");
             }
         }
 

@@ -32,7 +32,7 @@ public final class MessageGauges {
         gauge("kept", "What is kept for other instances", MessagesStatus::keptBytes)
                 .baseUnit("bytes")
                 .register(registry);
-        gauge("unhandled", "Own messages that not everybody has handled", MessagesStatus::unhandledMessages)
+        gauge("unhandled", "Own messages that not all instances have handled", MessagesStatus::unhandledMessages)
                 .register(registry);
         gauge(
                         "clock.size",

@@ -34,7 +34,7 @@ public final class OperationGauges {
                 .register(registry);
         gauge("running", "Operations that have their turn", OperationCounts::running)
                 .register(registry);
-        gauge("abandoned", "Operations whose body does not leave", OperationCounts::abandoned)
+        gauge("abandoned", "Cancelled operations whose body still runs", OperationCounts::abandoned)
                 .register(registry);
     }
 

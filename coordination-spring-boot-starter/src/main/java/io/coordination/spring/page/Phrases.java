@@ -21,10 +21,16 @@ final class Phrases {
                 : seconds < 120 ? seconds + " s" : seconds < 7_200 ? seconds / 60 + " min" : seconds / 3_600 + " h";
     }
 
+    /** Begins where the thread entered the JDK: its inner frames would push those of the application out of view. */
     static List<String> stack(StackTraceElement[] frames) {
+        long inJdk = Arrays.stream(frames)
+                .takeWhile(frame -> "java.base".equals(frame.getModuleName()))
+                .count();
         return Arrays.stream(frames)
+                .skip(Math.max(0, inJdk - 1))
                 .limit(MOST_FRAMES)
-                .map(frame -> frame.getClassName() + "." + frame.getMethodName() + ":" + frame.getLineNumber())
+                .map(frame -> frame.getClassName() + "." + frame.getMethodName()
+                        + (frame.getLineNumber() < 0 ? "" : ":" + frame.getLineNumber()))
                 .toList();
     }
 

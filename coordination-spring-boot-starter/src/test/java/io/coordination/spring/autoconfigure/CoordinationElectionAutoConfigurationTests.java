@@ -199,7 +199,7 @@ class CoordinationElectionAutoConfigurationTests {
                         .hasMessageContaining("no group \"expirry\", but to [expiry]")
                         .hasMessageContaining(
                                 "@LeaderOnly: it returns CompletionStage, and goes on after it has returned")
-                        .hasMessageContaining("a skipped call cannot be told from its result, which is int")
+                        .hasMessageContaining("a skipped call has no value for its return type, which is int")
                         .hasMessageContaining("a final method cannot be intercepted"));
     }
 

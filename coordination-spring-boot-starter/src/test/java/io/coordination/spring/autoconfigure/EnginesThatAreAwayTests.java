@@ -59,7 +59,7 @@ class EnginesThatAreAwayTests {
                             .start();
                     return server::stop;
                 });
-        assertThat(output).contains("The database does not answer, and nobody gets a lock until it does");
+        assertThat(output).contains("The database does not answer, and no lock is granted until it does");
     }
 
     @Test
@@ -98,7 +98,7 @@ class EnginesThatAreAwayTests {
                     server.start();
                     return server::stop;
                 });
-        assertThat(output).contains("Redis does not answer, and nobody gets a lock until it does");
+        assertThat(output).contains("Redis does not answer, and no lock is granted until it does");
     }
 
     private static void worksLater(ApplicationContextRunner application, Callable<AutoCloseable> start)

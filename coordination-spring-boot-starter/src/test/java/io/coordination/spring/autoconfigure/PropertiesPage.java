@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
@@ -16,8 +17,8 @@ final class PropertiesPage {
         <!-- Made by PropertiesPageTests from the Javadoc of the properties. -->
         # Properties
 
-        All there are. `<name>` stands for a name that you choose; one with other characters than letters, digits, `-` and `_` is written as `"[my.name]"`. Durations are written as `5s`, `100ms` or `PT5S`, sizes as `16MB`.
-        Wrong values stop the application at start-up, with all that is wrong.
+        `<name>` is a name that you choose. With characters other than letters, digits, `-` and `_`, write it as `"[my.name]"`.
+            Durations are written as `5s` or `PT5S`, sizes as `16MB`.
         """;
 
     private static final Map<String, String> HEADINGS = headings();
@@ -32,19 +33,17 @@ final class PropertiesPage {
     private static Map<String, String> headings() {
         Map<String, String> headings = new LinkedHashMap<>();
         headings.put("coordination", "This instance");
+        headings.put("coordination.locks", "Locks\n\nSee [locks](locks.md#settings).");
         headings.put(
-                "coordination.locks",
-                "Locks\n\nWhat they mean: [spring.md](spring.md#settings), [locks.md](locks.md).");
-        headings.put("coordination.peers", "Other instances\n\nHow to set them up: [peers.md](peers.md).");
-        headings.put("coordination.jdbc", "Database\n\nWhat it does: [stores.md](stores.md#database).");
-        headings.put("coordination.redis", "Redis\n\nWhat it does: [stores.md](stores.md#redis).");
-        headings.put(
-                "coordination.operations",
-                "Operations\n\nWhat they mean: [operations-spring.md](operations-spring.md).");
-        headings.put("coordination.messages", "Messages\n\nWhat they mean: [messages-spring.md](messages-spring.md).");
-        headings.put("coordination.election", "Elections\n\nWhat they mean: [election.md](election.md).");
-        headings.put("coordination.websocket", "Browsers\n\nWhat it does: [browsers.md](browsers.md).");
-        headings.put("coordination.page", "The page\n\nWhat it shows: [page.md](page.md).");
+                "coordination.peers",
+                "Other instances\n\nSee [copies](copies.md), [members](stores.md#a-majority-of-instances).");
+        headings.put("coordination.jdbc", "Database\n\nSee [stores.md](stores.md#database).");
+        headings.put("coordination.redis", "Redis\n\nSee [stores.md](stores.md#redis).");
+        headings.put("coordination.operations", "Operations\n\nSee [operations.md](operations.md).");
+        headings.put("coordination.messages", "Messages\n\nSee [messages.md](messages.md).");
+        headings.put("coordination.election", "Elections\n\nSee [election.md](election.md).");
+        headings.put("coordination.websocket", "Browsers\n\nSee [browsers.md](browsers.md).");
+        headings.put("coordination.page", "The page\n\nSee [page.md](page.md).");
         headings.put("management", "Actuator");
         return headings;
     }
@@ -82,7 +81,13 @@ final class PropertiesPage {
             Map<String, JsonNode> under = new LinkedHashMap<>();
             metadata.propertiesUnderNamesOf(map)
                     .forEach((last, property) -> under.put(name + ".<name>." + last, property));
-            table(under);
+            String section = sectionOf(name);
+            Set<String> keys = metadata.propertiesUnderNamesOf(map).keySet();
+            if (keys.stream().allMatch(key -> rows.containsKey(section + "." + key))) {
+                text.append("Under `" + name + ".<name>`, as above: `" + String.join("`, `", keys) + "`.\n");
+            } else {
+                table(under);
+            }
         });
     }
 
@@ -90,13 +95,12 @@ final class PropertiesPage {
         if (properties.isEmpty()) {
             return;
         }
-        text.append("\n| property | type | default | |\n|---|---|---|---|\n");
+        text.append("\n| property | type, **default** | |\n|---|---|---|\n");
         properties.forEach((name, property) -> {
             Type type = Type.of(property.path("type").asString(""));
             List<String> cells = List.of(
                     "`" + name + type.afterTheName() + "`",
-                    type.inWords(),
-                    property.has("defaultValue") ? "`" + type.written(property.path("defaultValue")) + "`" : "",
+                    property.has("defaultValue") ? type.withDefault(property.path("defaultValue")) : type.inWords(),
                     property.path("description").asString(""));
             text.append("| ").append(String.join(" | ", cells)).append(" |\n");
         });
@@ -118,8 +122,11 @@ final class PropertiesPage {
             };
         }
 
-        String written(JsonNode value) {
-            return isEnum ? kebab(value.asString()) : value.asString();
+        String withDefault(JsonNode value) {
+            String written = "`" + (isEnum ? kebab(value.asString()) : value.asString()) + "`";
+            return inWords.contains(written)
+                    ? inWords.replace(written, "**" + written + "**")
+                    : inWords + ", **" + written + "**";
         }
 
         private static String valuesOf(String type) {

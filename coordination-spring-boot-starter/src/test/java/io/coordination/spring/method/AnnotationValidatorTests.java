@@ -106,9 +106,9 @@ class AnnotationValidatorTests {
                 "Results.ownFuture(): it returns FutureTask, whose completion cannot be followed",
                 "Results.publisher(): it returns Publisher, whose subscriptions cannot be followed",
                 "Results.javaPublisher(): it returns Publisher, whose subscriptions cannot be followed",
-                "Results.skippedPrimitive(): a skipped call cannot be told from its result, which is int",
-                "Results.skippedValue(): a skipped call cannot be told from its result, which is String",
-                "Results.skippedStage(): a skipped call cannot be told from its result, which is CompletableFuture");
+                "Results.skippedPrimitive(): a skipped call has no value for its return type, which is int",
+                "Results.skippedValue(): a skipped call has no value for its return type, which is String",
+                "Results.skippedStage(): a skipped call has no value for its return type, which is CompletableFuture");
     }
 
     @Test

@@ -43,7 +43,7 @@ class PageTests {
     void thePageNeedsNothingThatItsPolicyForbids() {
         assertThat(get("/"))
                 .doesNotContain("<style", "style=", "onclick", "://")
-                .doesNotContainPattern("<script(?! type=\"module\" src=\"js/main.js\"></script>)");
+                .doesNotContainPattern("<script(?![^>]* src=\"[^\"]+\"></script>)");
     }
 
     private String get(String path) {

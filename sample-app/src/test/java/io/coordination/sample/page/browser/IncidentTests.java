@@ -62,7 +62,6 @@ class IncidentTests {
             var application = new SpringApplicationBuilder(Shop.class)
                     .properties(
                             "spring.config.name=shop",
-                            "spring.application.version=2.4.1",
                             "spring.sql.init.mode=never",
                             "spring.datasource.url=jdbc:h2:mem:shop;DB_CLOSE_DELAY=-1",
                             "server.port=0",
@@ -78,7 +77,7 @@ class IncidentTests {
                             "coordination.page.hide-data=" + node.equals("web-3"));
             ports.forEach((other, port) -> application.properties("coordination.peers.members." + other
                     + "=ws://127.0.0.1:" + (other.equals(node) ? port : wires.port(node, other))));
-            WEB.put(node, application.run());
+            WEB.put(node, application.run("--spring.application.version=2.4.1"));
         }
     }
 
@@ -174,7 +173,7 @@ class IncidentTests {
         browser.findElement(By.cssSelector("#problems summary")).sendKeys(Keys.ENTER);
         awaitText(
                 "problems",
-                "(?s)Token.*Thread.*Transaction\\s+\\S+Payments.charge.*CompletableFuture.join.*History.*web-1");
+                "(?s)Token.*Thread.*Transaction\\s+\\S+Payments.charge\\s+Stack\\s+\\S+CompletableFuture.join.*History.*web-1");
         picture("page-lock");
         act("problems");
         soon().until(() -> waiters.stream().allMatch(Future::isDone));

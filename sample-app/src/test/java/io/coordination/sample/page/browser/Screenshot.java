@@ -11,7 +11,7 @@ import org.openqa.selenium.Keys;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
-/** No test: takes the picture of the page that the README shows. How to run it: docs/testing.md. */
+/** No test: takes the picture of the page that the sample's README shows, which also has the command. */
 @BrowserTest
 class Screenshot {
 
