@@ -3,6 +3,7 @@ package io.coordination.benchmarks;
 import io.coordination.benchmarks.browsers.BrowsersSuite;
 import io.coordination.benchmarks.clock.ClocksSuite;
 import io.coordination.benchmarks.footprint.Footprint;
+import io.coordination.benchmarks.footprint.GrowthSuite;
 import io.coordination.benchmarks.messages.MessagesSuite;
 import io.coordination.benchmarks.operation.OperationsSuite;
 import io.coordination.benchmarks.page.PageSuite;
@@ -59,6 +60,7 @@ public final class Benchmarks {
         all.put("operations", () -> new OperationsSuite(rounds, comparison).run());
         all.put("clocks", () -> new ClocksSuite(comparison).run());
         all.put("footprint", Footprint::measure);
+        all.put("growth", () -> new GrowthSuite(rounds).run());
         all.put("startup", () -> StartUp.measure(5 * rounds));
         all.put("peers", () -> new PeersSuite(rounds, iteration).run());
         all.put("stores", () -> new StoresSuite(rounds, iteration).run());

@@ -99,6 +99,9 @@ public final class CoordinatorBuilder {
     }
 
     public InstanceCoordinator build() {
+        if (channel != null && !groups.isEmpty()) {
+            WarmUp.once();
+        }
         return new LeaseCoordinator(this);
     }
 }

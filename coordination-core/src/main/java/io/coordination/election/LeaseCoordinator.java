@@ -5,7 +5,6 @@ import io.coordination.channel.Body;
 import io.coordination.channel.Channel;
 import io.coordination.channel.MalformedMessageException;
 import io.coordination.channel.Member;
-import io.coordination.channel.MemberChange;
 import io.coordination.lock.LeaseFrame;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.Observers;
@@ -63,7 +62,7 @@ final class LeaseCoordinator implements InstanceCoordinator {
                 .orElse(Duration.ZERO);
         if (channel != null) {
             channel.receive(GroupMember.ELECTION, this::received);
-            Channel.Subscription unused = channel.watch(this::changed);
+            Channel.Subscription unused = channel.watch(change -> linksChanged(change.unlinked(), change.linked()));
         }
     }
 
@@ -237,7 +236,7 @@ final class LeaseCoordinator implements InstanceCoordinator {
 
     // ---- what the channel says
 
-    private void received(ProcessId from, Body body) throws MalformedMessageException {
+    void received(ProcessId from, Body body) throws MalformedMessageException {
         ElectionWire.Letter letter = ElectionWire.read(from, body);
         GroupMember member = groups.get(letter.group());
         if (member != null) {
@@ -249,9 +248,7 @@ final class LeaseCoordinator implements InstanceCoordinator {
         }
     }
 
-    private void changed(MemberChange change) {
-        ProcessId gone = change.unlinked();
-        ProcessId come = change.linked();
+    void linksChanged(@Nullable ProcessId gone, @Nullable ProcessId come) {
         stepper.act(now -> groups.values().forEach(member -> {
             if (isStarted && gone != null) {
                 member.at(now).unlinked(gone);

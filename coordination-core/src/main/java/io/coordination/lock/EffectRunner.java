@@ -111,8 +111,10 @@ final class EffectRunner {
         if (log.isDebugEnabled()) {
             log.debug("{} granted to {} with token {}", waiter.resource, waiter.holder, grant.token());
         }
-        observers.tell(observer ->
-                observer.acquired(waiter.resource, grant.token(), between(waiter.since, grant.grantedAt), waiter.told));
+        if (!observers.isEmpty()) {
+            observers.tell(observer -> observer.acquired(
+                    waiter.resource, grant.token(), between(waiter.since, grant.grantedAt), waiter.told));
+        }
         waiter.complete(grant);
     }
 
@@ -163,6 +165,9 @@ final class EffectRunner {
             observers.tell(observer -> observer.lost(loss));
         } else if (log.isDebugEnabled()) {
             log.debug("{} released by {}, token {}", waiter.resource, waiter.holder, grant.token());
+        }
+        if (observers.isEmpty()) {
+            return;
         }
         observers.tell(observer -> observer.ended(new EndedLease(
                 waiter.resource,

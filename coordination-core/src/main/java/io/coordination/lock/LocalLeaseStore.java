@@ -40,7 +40,8 @@ public final class LocalLeaseStore implements LeaseStore, WakeUps {
 
     @Override
     public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
-        Moment now = time.now();
+        // The wall clock only seeds the token, and the request has just read it
+        Moment now = new Moment(time.nanos(), request.sentAt().micros());
         AcquireAnswer answer = null;
         while (answer == null) {
             LocalRecord record = records.get(request.resource());

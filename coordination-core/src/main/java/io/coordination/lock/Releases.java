@@ -40,7 +40,13 @@ final class Releases {
     }
 
     private boolean remove(Ticket ticket) {
-        return pending.removeIf(release -> release.effect.ticket().equals(ticket));
+        for (int i = 0; i < pending.size(); i++) {
+            if (pending.get(i).effect.ticket().equals(ticket)) {
+                pending.remove(i);
+                return true;
+            }
+        }
+        return false;
     }
 
     void tick(Moment now) {

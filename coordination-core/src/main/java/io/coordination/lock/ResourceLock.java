@@ -220,7 +220,11 @@ class ResourceLock {
     }
 
     boolean isIdle() {
-        return waiters.queue.isEmpty() && asking == null && grant == null && releases.areDone();
+        return !isInUse() && releases.areDone();
+    }
+
+    boolean isInUse() {
+        return !waiters.queue.isEmpty() || asking != null || grant != null;
     }
 
     @Nullable

@@ -31,6 +31,9 @@ final class Stripe {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
+    /** For steps of a lock that only awaits the confirmation of its release. They use no time, and the clocks cost more than they do. */
+    private static final Moment ANY_TIME = new Moment(0, 0);
+
     private final TimeSource time;
     private final Tickets tickets;
     private final Consumer<Effect> runner;
@@ -113,7 +116,7 @@ final class Stripe {
             if (entry == null || !entry.active) {
                 return;
             }
-            step.accept(entry.lock, time.now());
+            step.accept(entry.lock, entry.lock.isInUse() ? time.now() : ANY_TIME);
             first = claim(entry);
         } finally {
             lock.unlock();
@@ -177,7 +180,7 @@ final class Stripe {
     /** A step is short: most often the lock is free again before a thread could be parked. */
     @SuppressWarnings("LockNotBeforeTry") // the callers begin the try
     private void enter() {
-        if (!BriefSpin.until(tryToEnter)) {
+        if (!lock.tryLock() && !BriefSpin.until(tryToEnter)) {
             lock.lock();
         }
     }

@@ -264,7 +264,7 @@ final class StripedLockManager implements DistributedLockManager {
     private Outcome await(Waiter waiter) throws InterruptedException {
         waiter.thread = RunningBody.thread();
         try {
-            if (waiter.cameFirst) {
+            if (waiter.cameFirst && !waiter.isDone()) {
                 // The holder is likely to be about to hand over.
                 boolean unused = BriefSpin.until(waiter::isDone);
             }

@@ -17,9 +17,15 @@ public final class Observers<T> {
         this.all = List.copyOf(all);
     }
 
+    /** Lets a hot path skip making its news. */
+    public boolean isEmpty() {
+        return all.isEmpty();
+    }
+
     /** Returns when all were told. */
     public void tell(Consumer<? super T> news) {
-        for (T observer : all) {
+        for (int i = 0; i < all.size(); i++) {
+            T observer = all.get(i);
             try {
                 news.accept(observer);
             } catch (RuntimeException | LinkageError | StackOverflowError failure) {

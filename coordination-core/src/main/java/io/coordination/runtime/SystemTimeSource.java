@@ -11,8 +11,14 @@ public final class SystemTimeSource implements TimeSource {
 
     @Override
     public Moment now() {
+        long micros = micros();
+        return new Moment(nanos(), micros);
+    }
+
+    @Override
+    public long micros() {
         Instant wall = Instant.now();
-        return new Moment(nanos(), wall.getEpochSecond() * 1_000_000 + wall.getNano() / 1_000);
+        return wall.getEpochSecond() * 1_000_000 + wall.getNano() / 1_000;
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.coordination.state;
 
-import io.coordination.time.Moment;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -254,7 +253,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
             refresh(shared);
         }
         settings.observers.tell(observer -> observer.began(this));
-        Moment begun = settings.time.now();
+        long begun = settings.time.micros();
         int before = within == null ? 0 : within.size();
         Present<S> from;
         TransitionAttempt<S, E> attempt;
@@ -265,7 +264,8 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
             attempt = new TransitionAttempt<>(this, request, from);
             result = attempt.run();
         } while (++attempts < MOST_ATTEMPTS && isWorthAnother(attempt, result));
-        Duration took = attempt.hasCalled() ? Duration.ofNanos(settings.time.nanos() - begun.nanos()) : Duration.ZERO;
+        Duration took =
+                request.calledAt < 0 ? Duration.ZERO : Duration.ofNanos(settings.time.nanos() - request.calledAt);
         if (!result.isDone()) {
             rejectWithin(before);
         }
@@ -276,13 +276,15 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
                 result.to(),
                 request.event == null ? null : String.valueOf(request.event),
                 result.version(),
-                Instant.ofEpochSecond(begun.micros() / 1_000_000, begun.micros() % 1_000_000 * 1_000),
+                Instant.ofEpochSecond(begun / 1_000_000, begun % 1_000_000 * 1_000),
                 took,
                 result.cause() == null ? null : String.valueOf(result.cause()));
         remember(entry);
         request.record = entry;
         settings.observers.tell(observer -> observer.ended(this, entry));
-        result.rollbackFailures().forEach(failure -> notUndone(entry, failure));
+        for (Throwable failure : result.rollbackFailures()) {
+            notUndone(entry, failure);
+        }
         settle(entry, from, present);
         return result;
     }
@@ -357,14 +359,16 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         if (settings.history == 0) {
             return;
         }
-        Deque<TransitionRecord<S>> entries = history == null ? new ArrayDeque<>(2) : history;
+        Deque<TransitionRecord<S>> entries = history;
+        if (entries == null) {
+            history = entries = new ArrayDeque<>(2);
+        }
         synchronized (entries) {
             if (entries.size() == settings.history) {
                 entries.removeFirst();
             }
             entries.addLast(entry);
         }
-        history = entries;
     }
 
     // ---- for attempts

@@ -24,9 +24,6 @@ final class TransitionAttempt<S, E> {
     private final TransitionRequest<S, E> request;
     private final Present<S> from;
 
-    /** COMMITTED or TIMED_OUT, whichever comes first. */
-    private final AtomicReference<@Nullable TransitionStatus> end = new AtomicReference<>();
-
     /** The rollbacks of the actions, the latest first. Made when there is one. */
     private @Nullable Deque<Work<S, E>> rollbacks;
 
@@ -34,8 +31,6 @@ final class TransitionAttempt<S, E> {
 
     /** The first transition for the request, whether or not its conditions are true. */
     private @Nullable Transition<S, E> first;
-
-    private boolean hasCalled;
 
     TransitionAttempt(StateMachine<S, E> machine, TransitionRequest<S, E> request, Present<S> from) {
         this.machine = machine;
@@ -45,9 +40,10 @@ final class TransitionAttempt<S, E> {
         this.from = from;
     }
 
-    /** Whether it ran guards or actions. If not, it took no time worth a look at the clock. */
-    boolean hasCalled() {
-        return hasCalled;
+    private void noteCall() {
+        if (request.calledAt < 0) {
+            request.calledAt = settings.time.nanos();
+        }
     }
 
     /** Whether it can be made again from another state. */
@@ -99,7 +95,7 @@ final class TransitionAttempt<S, E> {
         if (transition.conditions().isEmpty()) {
             return true;
         }
-        hasCalled = true;
+        noteCall();
         TransitionContext<S, E> context = Context.withoutRollback(
                 machine.key(),
                 from.state(),
@@ -121,9 +117,16 @@ final class TransitionAttempt<S, E> {
             return result(beginning.status(), transition, beginning.cause(), List.of());
         }
         begun = transition;
+        if (shared == null && transition.actions().isEmpty() && !transition.isInternal()) {
+            // Nothing can fail, time out, or need a rollback
+            machine.change(transition.to());
+            return result(TransitionStatus.COMMITTED, transition, null, List.of());
+        }
+        // COMMITTED or TIMED_OUT, whichever comes first
+        AtomicReference<@Nullable TransitionStatus> end = new AtomicReference<>();
         Context<S, E> context =
                 new Context<>(machine.key(), from.state(), transition.to(), request.event, this::remember);
-        Throwable failure = act(transition, context);
+        Throwable failure = act(transition, context, end);
         if (failure == null && end.compareAndSet(null, TransitionStatus.COMMITTED)) {
             WriteOutcome change = transition.isInternal() ? WriteOutcome.WRITTEN : machine.commit(transition);
             if (change.isWritten()) {
@@ -154,16 +157,17 @@ final class TransitionAttempt<S, E> {
     }
 
     /** Returns what an action has thrown; null if all are done. */
-    private @Nullable Throwable act(Transition<S, E> transition, Context<S, E> context) {
+    private @Nullable Throwable act(
+            Transition<S, E> transition, Context<S, E> context, AtomicReference<@Nullable TransitionStatus> end) {
         if (transition.actions().isEmpty()) {
             return null;
         }
-        hasCalled = true;
+        noteCall();
         RunningBody body = new RunningBody();
         Scheduler.@Nullable Scheduled timeOut = transition.timeout() == null
                 ? null
                 : settings.scheduler.at(
-                        settings.time.nanos() + transition.timeout().toNanos(), () -> timeOut(transition, body));
+                        settings.time.nanos() + transition.timeout().toNanos(), () -> timeOut(transition, body, end));
         try {
             for (Action<S, E> action : transition.actions()) {
                 action.work().run(context);
@@ -182,7 +186,8 @@ final class TransitionAttempt<S, E> {
         }
     }
 
-    private void timeOut(Transition<S, E> transition, RunningBody body) {
+    private void timeOut(
+            Transition<S, E> transition, RunningBody body, AtomicReference<@Nullable TransitionStatus> end) {
         if (end.compareAndSet(null, TransitionStatus.TIMED_OUT)) {
             body.interrupt();
             request.complete(result(TransitionStatus.TIMED_OUT, transition, null, List.of()));

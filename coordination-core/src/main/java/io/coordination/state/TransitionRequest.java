@@ -13,6 +13,9 @@ final class TransitionRequest<S, E> {
     /** Null if the caller waits for the result on its own thread. */
     private final @Nullable CompletableFuture<TransitionResult<S>> result;
 
+    /** When its first guard or action began; -1 if none did. Without them it takes no time worth a look at the clock. */
+    long calledAt = -1;
+
     /** Present as soon as the request is in the history. */
     @Nullable
     TransitionRecord<S> record;

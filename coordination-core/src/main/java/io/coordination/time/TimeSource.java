@@ -15,4 +15,9 @@ public interface TimeSource {
     default long nanos() {
         return now().nanos();
     }
+
+    /** {@return the microseconds of {@link #now()}} May be quicker. */
+    default long micros() {
+        return now().micros();
+    }
 }

@@ -12,7 +12,6 @@ import io.coordination.lock.Resource;
 import io.coordination.state.AtomicStateManager;
 import io.coordination.state.StateDefinition;
 import io.coordination.state.StateManagers;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +31,7 @@ public final class Footprint {
     private Footprint() {}
 
     /** Fills the heap of this JVM, of which 1 GiB is enough. */
-    public static Page measure() throws IOException, InterruptedException {
+    public static Page measure() throws Exception {
         Page page = new Page("What names, leases, waiters, messages and states weigh");
         page.paragraph("The growth of the used heap after a collection, names and keys included.");
         page.table(
@@ -55,7 +54,7 @@ public final class Footprint {
                         row(
                                 "a message of " + WaitingMessages.PAYLOAD
                                         + " bytes that one of two members has not handled, at both",
-                                WaitingMessages.weigh(MESSAGES),
+                                Math.round(WaitingMessages.measure(MESSAGES).bytes() * MESSAGES),
                                 MESSAGES),
                         row("an `AtomicStateManager` that has not begun", machines(0), MACHINES),
                         row("after one transition", machines(1), MACHINES),

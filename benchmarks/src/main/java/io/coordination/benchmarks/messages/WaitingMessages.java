@@ -1,12 +1,11 @@
 package io.coordination.benchmarks.messages;
 
-import io.coordination.benchmarks.loopback.Patience;
-import io.coordination.benchmarks.report.Heap;
+import io.coordination.benchmarks.report.Cost;
 import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.Guarantee;
 import io.coordination.causal.MessageSettings;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.SynchronizerBuilder;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -21,8 +20,8 @@ public final class WaitingMessages {
 
     private WaitingMessages() {}
 
-    /** What both members keep of them, payloads included, in bytes. */
-    public static long weigh(int count) throws IOException, InterruptedException {
+    /** What both members keep of them, payloads included, and the time to send and handle them. */
+    public static Cost measure(int count) throws Exception {
         CountDownLatch measured = new CountDownLatch(1);
         List<CrossInstanceSynchronizer> members = new ArrayList<>();
         try (Links links = new Links(2)) {
@@ -43,12 +42,17 @@ public final class WaitingMessages {
             receiver.subscribe(Subscriber.of(CausalOrder.TOPIC, byte[].class, message -> measured.await()));
             links.open();
             CausalOrder.start(members);
-            publish(sender, 1);
-            awaitWaiting(receiver, 1);
-            long before = Heap.used();
-            publish(sender, count);
-            awaitWaiting(receiver, count + 1);
-            return Heap.grownSince(before, members);
+            awaitAll(sender, Guarantee.DELIVERED);
+            return Cost.of(
+                    count,
+                    () -> {
+                        publish(sender, count);
+                        awaitAll(sender, Guarantee.DELIVERED);
+                    },
+                    () -> {
+                        measured.countDown();
+                        awaitAll(sender, Guarantee.HANDLED);
+                    });
         } finally {
             measured.countDown();
             members.forEach(CrossInstanceSynchronizer::close);
@@ -61,12 +65,9 @@ public final class WaitingMessages {
         }
     }
 
-    private static void awaitWaiting(CrossInstanceSynchronizer receiver, int count) throws InterruptedException {
-        Patience.until(
-                () -> receiver.status().subscribers().stream()
-                                .mapToInt(one -> one.waiting() + one.running())
-                                .sum()
-                        == count,
-                "all messages wait for their subscriber");
+    private static void awaitAll(CrossInstanceSynchronizer sender, Guarantee guarantee) {
+        sender.publish(CausalOrder.TOPIC, new byte[0], CausalOrder.PATIENT.withGuarantee(guarantee))
+                .toCompletableFuture()
+                .join();
     }
 }

@@ -40,7 +40,7 @@ public final class CopiesSuite {
         Page page = new Page("Identical copies");
         page.paragraph(
                 "All copies are in one JVM, without Spring, each with connections of its own to a server on this machine. Each figure is of one trial, but 50 copies start three times: the first time their code is not compiled yet. Messages have 100 bytes.");
-        try (Postgres postgres = new Postgres()) {
+        try (Database postgres = Database.postgres()) {
             new ResourceDatabasePopulator(new ClassPathResource(LockTable.SCRIPT)).execute(postgres.pool());
             measure("PostgreSQL", self -> Copy.Access.of(postgres, self));
         }

@@ -37,7 +37,7 @@ final class Copy implements AutoCloseable {
 
     /** The part of one copy in a store. */
     record Access(Registry registry, Mailbox mailbox, Runnable end) {
-        static Access of(Postgres postgres, ProcessId self) {
+        static Access of(Database postgres, ProcessId self) {
             HikariDataSource pool = postgres.pool();
             pool.setMaximumPoolSize(3);
             pool.setMinimumIdle(1);

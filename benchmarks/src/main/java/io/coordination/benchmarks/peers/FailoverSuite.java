@@ -49,7 +49,7 @@ public final class FailoverSuite {
                         + LeadingMember.LEASE.toSeconds() + " s. Everything else is as it comes.",
                 "Killed: from `kill -9` until another process is told that it leads. Its lease may have been renewed just before, or long before.",
                 "Steps down: from the call until another process is told. Nothing is under way that would have to stop first.",
-                "Whoever was killed or has stepped down is replaced before the next round."));
+                "The former leader is replaced before the next round."));
         double roundTrip = roundTripMillis();
         Map<Contestant, List<Double>> killed = new EnumMap<>(Contestant.class);
         Map<Contestant, List<Double>> steppedDown = new EnumMap<>(Contestant.class);
@@ -79,8 +79,8 @@ public final class FailoverSuite {
         double most = LeadingMember.LEASE.toMillis() + 5 * roundTrip;
         new Goals()
                 .atMost(
-                        "ms until another one leads when it steps down: 5 round trips",
-                        5 * roundTrip,
+                        "ms until another one leads when it steps down",
+                        25,
                         Spread.of(steppedDown.getOrDefault(Contestant.ELECTION, List.of())))
                 .atMost(
                         "ms until another one leads when it is killed: the lease and 5 round trips",

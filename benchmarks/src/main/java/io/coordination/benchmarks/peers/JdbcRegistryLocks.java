@@ -16,7 +16,7 @@ final class JdbcRegistryLocks implements Locks {
 
     private static final Duration PAUSE = Duration.ofMillis(1);
 
-    private final Postgres postgres = new Postgres();
+    private final Database postgres = Database.postgres();
     private final List<JdbcLockRegistry> instances = new ArrayList<>();
 
     JdbcRegistryLocks() throws IOException {

@@ -22,8 +22,12 @@ final class Load {
         this.clients = clients;
         this.names = new String[names];
         for (int i = 0; i < names; i++) {
-            this.names[i] = i == 0 ? Contest.NAME : Contest.NAME + "-" + i;
+            this.names[i] = name(i);
         }
+    }
+
+    static String name(int number) {
+        return number == 0 ? Contest.NAME : Contest.NAME + "-" + number;
     }
 
     Trial run(Duration length) throws Exception {

@@ -20,15 +20,17 @@ final class RawCommands implements Locks {
     @Override
     public Client client(int instance) {
         return new Client() {
+            private String held = "";
 
             @Override
             public void take(String name) {
                 Object unused = template.opsForValue().setIfAbsent(name, "me", Duration.ofSeconds(10));
+                held = name;
             }
 
             @Override
             public void giveBack() {
-                Object unused = template.delete(Contest.NAME);
+                Object unused = template.delete(held);
             }
         };
     }

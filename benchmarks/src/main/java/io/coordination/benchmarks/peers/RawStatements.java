@@ -5,41 +5,43 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /** One update to take and one to give back, and nothing else. For one client of a name. */
 final class RawStatements implements Locks {
 
-    private final Postgres postgres = new Postgres();
-    private final HikariDataSource pool = postgres.pool();
+    private final Database database;
+    private final HikariDataSource pool;
 
-    RawStatements() throws IOException, SQLException {
-        try (Connection connection = pool.getConnection();
-                PreparedStatement create = connection.prepareStatement(
-                        "create table raw (name varchar(64) primary key, owner varchar(64) not null)")) {
-            create.execute();
-            try (PreparedStatement insert = connection.prepareStatement("insert into raw values ('seat', '')")) {
-                insert.execute();
-            }
+    RawStatements(Database database, int names) {
+        this.database = database;
+        this.pool = database.pool();
+        JdbcTemplate jdbc = new JdbcTemplate(pool);
+        jdbc.execute("create table raw (name varchar(64) primary key, owner varchar(64) not null)");
+        for (int i = 0; i < names; i++) {
+            jdbc.update("insert into raw values (?, '')", Load.name(i));
         }
     }
 
     @Override
     public long calls() {
-        return postgres.calls();
+        return database.calls();
     }
 
     @Override
     public Client client(int instance) {
         return new Client() {
+            private String held = "";
 
             @Override
             public void take(String name) throws SQLException {
                 write("me", name, "");
+                held = name;
             }
 
             @Override
             public void giveBack() throws SQLException {
-                write("", Contest.NAME, "me");
+                write("", held, "me");
             }
         };
     }
@@ -57,6 +59,6 @@ final class RawStatements implements Locks {
 
     @Override
     public void close() throws IOException {
-        postgres.close();
+        database.close();
     }
 }

@@ -21,7 +21,7 @@ final class ShedLocks implements Locks {
 
     private static final Duration LONGEST = Duration.ofSeconds(10);
 
-    private final Postgres postgres = new Postgres();
+    private final Database postgres = Database.postgres();
     private final List<LockProvider> instances = new ArrayList<>();
 
     ShedLocks() throws IOException {

@@ -8,6 +8,7 @@ import io.coordination.jdbc.PostgresWakeUps;
 import io.coordination.lock.BlockingLeaseStore;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockManagerBuilder;
+import io.coordination.lock.SharedWakeUps;
 import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.lock.WakeUps;
 import io.coordination.redis.RedisLeaseStore;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
@@ -43,32 +45,37 @@ final class StoreLocks implements Locks {
         this.calls = calls;
     }
 
-    static StoreLocks onRedis(Redis redis) {
+    static StoreLocks onRedis(Redis redis, int instances) {
         StoreLocks locks = new StoreLocks(redis::calls);
-        for (int i = 0; i < INSTANCES; i++) {
+        for (int i = 0; i < instances; i++) {
             ProcessId self = new ProcessId("node-" + i, System.currentTimeMillis());
             LettuceConnectionFactory connections = redis.connect();
             WakeUps wakeUps = new RedisWakeUps(connections, "bench", self);
             locks.add(self, new RedisLeaseStore(connections, "bench", 0), wakeUps);
+            locks.closeable.add(connections::destroy);
         }
         locks.closeable.add(redis);
         return locks;
     }
 
-    static StoreLocks onPostgres(Postgres postgres) {
-        StoreLocks locks = new StoreLocks(postgres::calls);
+    static StoreLocks onDatabase(Database database) {
+        StoreLocks locks = new StoreLocks(database::calls);
         for (int i = 0; i < INSTANCES; i++) {
             ProcessId self = new ProcessId("node-" + i, System.currentTimeMillis());
-            HikariDataSource pool = postgres.pool();
+            HikariDataSource pool = database.pool();
             if (i == 0) {
                 new ResourceDatabasePopulator(new ClassPathResource(LockTable.SCRIPT)).execute(pool);
             }
-            PostgresWakeUps wakeUps = new PostgresWakeUps(pool, self, PATIENCE);
-            locks.closeable.add(wakeUps);
-            LockTable table = new LockTable(LockTable.DEFAULT_NAME);
-            locks.add(self, new JdbcLeaseStore(pool, table, PATIENCE, wakeUps.wakeUps()), wakeUps.wakeUps());
+            SharedWakeUps wakeUps = null;
+            if (database.notifies()) {
+                PostgresWakeUps notifications = new PostgresWakeUps(pool, self, PATIENCE);
+                locks.closeable.add(notifications);
+                wakeUps = notifications.wakeUps();
+            }
+            locks.add(
+                    self, new JdbcLeaseStore(pool, new LockTable(LockTable.DEFAULT_NAME), PATIENCE, wakeUps), wakeUps);
         }
-        locks.closeable.add(postgres);
+        locks.closeable.add(database);
         return locks;
     }
 
@@ -82,17 +89,16 @@ final class StoreLocks implements Locks {
         return this;
     }
 
-    private void add(ProcessId self, BlockingLeaseStore store, WakeUps wakeUps) {
+    private void add(ProcessId self, BlockingLeaseStore store, @Nullable WakeUps wakeUps) {
         SystemTimeSource time = new SystemTimeSource();
         SystemScheduler timer = new SystemScheduler(time);
         ThreadedLeaseStore threaded = new ThreadedLeaseStore(store, "store", PATIENCE, time, timer);
-        instances.add(new LockManagerBuilder()
+        LockManagerBuilder builder = new LockManagerBuilder()
                 .process(self)
                 .clock(new HybridClock())
                 .timeSource(time)
-                .store(threaded)
-                .wakeUps(wakeUps)
-                .build());
+                .store(threaded);
+        instances.add((wakeUps == null ? builder : builder.wakeUps(wakeUps)).build());
         closeable.add(threaded);
         closeable.add(timer);
     }

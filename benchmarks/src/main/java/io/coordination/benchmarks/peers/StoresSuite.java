@@ -18,27 +18,33 @@ import org.redisson.Redisson;
 public final class StoresSuite {
 
     private static final int WARM_UP = 5;
+    private static final int NAMES = 1_000;
 
     private enum Subject {
         RAW_REDIS("two bare commands of Redis (limit)", RawCommands::new, true),
-        REDIS("**lease**, Redis", () -> StoreLocks.onRedis(new Redis()), false),
+        REDIS("**lease**, Redis", () -> StoreLocks.onRedis(new Redis(), Locks.INSTANCES), false),
         REDISSON("Redisson `RLock`", RedissonLocks::new, false),
         REGISTRY("`RedisLockRegistry`", RegistryLocks::new, false),
-        RAW_POSTGRES("two bare updates of PostgreSQL (limit)", RawStatements::new, true),
-        POSTGRES("**lease**, PostgreSQL", () -> StoreLocks.onPostgres(new Postgres()), false),
+        RAW_POSTGRES(
+                "two bare updates of PostgreSQL (limit)", () -> new RawStatements(Database.postgres(), NAMES), true),
+        POSTGRES("**lease**, PostgreSQL", () -> StoreLocks.onDatabase(Database.postgres()), false),
         JDBC_REGISTRY("`JdbcLockRegistry`, PostgreSQL", JdbcRegistryLocks::new, false),
         SHEDLOCK("ShedLock, PostgreSQL", ShedLocks::new, false),
+        RAW_MARIADB("two bare updates of MariaDB (limit)", () -> new RawStatements(Database.mariaDb(), NAMES), true),
+        MARIADB("**lease**, MariaDB", () -> StoreLocks.onDatabase(Database.mariaDb()), true),
+        RAW_H2("two bare updates of H2 (limit)", () -> new RawStatements(Database.h2(), NAMES), true),
+        H2("**lease**, H2", () -> StoreLocks.onDatabase(Database.h2()), true),
         OUR_PROVIDER(
                 "**`CoordinationLockProvider`**, PostgreSQL",
-                () -> StoreLocks.onPostgres(new Postgres()).asLockProvider(),
+                () -> StoreLocks.onDatabase(Database.postgres()).asLockProvider(),
                 true),
         OUR_JDBC_REGISTRY(
                 "**`CoordinationLockRegistry`**, PostgreSQL",
-                () -> StoreLocks.onPostgres(new Postgres()).asLockRegistry(),
+                () -> StoreLocks.onDatabase(Database.postgres()).asLockRegistry(),
                 true),
         OUR_REDIS_REGISTRY(
                 "**`CoordinationLockRegistry`**, Redis",
-                () -> StoreLocks.onRedis(new Redis()).asLockRegistry(),
+                () -> StoreLocks.onRedis(new Redis(), Locks.INSTANCES).asLockRegistry(),
                 true);
 
         private interface Start {
@@ -59,6 +65,7 @@ public final class StoresSuite {
     private enum Setting {
         ONE("One client", 1, 1),
         BUSY("One client beside a busy core", 1, 1),
+        SPREAD("One client, 1,000 names", 1, 1),
         EIGHT("8 clients of one instance, one name", 1, 8),
         MANY("32 clients of one instance, one name", 1, 32),
         TWO("2 instances with 8 clients each, one name", 2, 8),
@@ -95,9 +102,9 @@ public final class StoresSuite {
         page.list(
                 List.of(
                         "Redisson " + Machine.version(Redisson.class)
-                                + ". Each subject has a server of its own on this machine, without replicas; PostgreSQL waits for the disk.",
+                                + ". Each subject has a server of its own on this machine, without replicas, reached over TCP. No server waits for the disk. MariaDB has `useServerPrepStmts=true`; H2 runs in the same JVM, and its calls are not counted.",
                         "A lease renews itself, has a token that rises, and is handed over between clients of one instance without the server, for 20 ms or 8 times at most once another instance waits.",
-                        "One client takes the same name again and again. A lease is then mostly released and taken again in one call of the server. A lock that is taken after a pause needs two.",
+                        "With one name, a lease is mostly released and taken again in one call of the server. With 1,000 names it needs two.",
                         "The lock is given back at once: only the lease's call returns before the server has answered, which is why its second column is shorter."));
         Map<Setting, Map<Subject, List<Counted>>> all = new EnumMap<>(Setting.class);
         for (Subject subject : Subject.values()) {
@@ -126,7 +133,7 @@ public final class StoresSuite {
         Map<Subject, List<Counted>> two = all.getOrDefault(Setting.TWO, Map.of());
         Map<Subject, List<Counted>> several = all.getOrDefault(Setting.INSTANCES, Map.of());
         Goals goals = new Goals();
-        for (Setting setting : List.of(Setting.ONE, Setting.BUSY)) {
+        for (Setting setting : List.of(Setting.ONE, Setting.BUSY, Setting.SPREAD)) {
             Map<Subject, List<Counted>> alone = all.getOrDefault(setting, Map.of());
             goals.atLeast(
                             setting.label + ": of the bare commands of Redis",
@@ -137,9 +144,14 @@ public final class StoresSuite {
                             1,
                             ratio(alone, Subject.REDIS, Subject.REGISTRY))
                     .atLeast(
-                            setting.label + ": of the bare updates",
+                            setting.label + ": of the bare updates of PostgreSQL",
                             0.8,
                             ratio(alone, Subject.POSTGRES, Subject.RAW_POSTGRES))
+                    .atLeast(
+                            setting.label + ": of those of MariaDB",
+                            0.8,
+                            ratio(alone, Subject.MARIADB, Subject.RAW_MARIADB))
+                    .atLeast(setting.label + ": of those of H2", 0.8, ratio(alone, Subject.H2, Subject.RAW_H2))
                     .atLeast(setting.label + ": of ShedLock", 1, ratio(alone, Subject.POSTGRES, Subject.SHEDLOCK));
         }
         goals.atLeast("of Redisson, one client", 1, ratio(one, Subject.REDIS, Subject.REDISSON))
@@ -184,13 +196,13 @@ public final class StoresSuite {
             }
         }
         for (int i = 0; i < WARM_UP; i++) {
-            Trial unused = new Load(clients, 1).run(iteration);
+            Trial unused = new Load(clients, setting == Setting.SPREAD ? NAMES : 1).run(iteration);
         }
         List<Counted> trials = new ArrayList<>();
         for (int round = 0; round < rounds; round++) {
             long before = locks.calls();
             Duration length = iteration.multipliedBy(3);
-            Trial trial = new Load(clients, 1).run(length);
+            Trial trial = new Load(clients, setting == Setting.SPREAD ? NAMES : 1).run(length);
             double calls = (locks.calls() - before) / (trial.perSecond() * length.toMillis() / 1_000);
             System.out.println(setting + " " + subject + " " + trial + ", calls " + calls);
             trials.add(new Counted(trial, calls, trial.leastServed(setting.instances)));

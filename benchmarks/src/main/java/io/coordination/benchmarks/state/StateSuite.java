@@ -65,7 +65,7 @@ public final class StateSuite {
         Compared compared =
                 comparison.addTo(page, List.of(STATELESS, OURS, SPRING), new Setting("One thread", 1, Map.of()));
         new Goals()
-                .atLeast("of the throughput of stateless4j under a lock", 0.5, compared.throughput(OURS))
+                .atLeast("of the throughput of stateless4j under a lock", 0.8, compared.throughput(OURS))
                 .atMost(
                         "of that, what Spring Statemachine does: a twentieth of ours",
                         compared.throughput(OURS).median() / 20,

@@ -1,0 +1,160 @@
+package io.coordination.benchmarks.footprint;
+
+import io.coordination.annotation.WithLock;
+import io.coordination.benchmarks.loopback.Quiet;
+import io.coordination.benchmarks.messages.WaitingMessages;
+import io.coordination.benchmarks.peers.StoreGrowth;
+import io.coordination.benchmarks.report.Cost;
+import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.Spread;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import io.coordination.operation.Operation;
+import io.coordination.operation.OperationExecutorBuilder;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.transaction.PlatformTransactionManager;
+
+/** Time and memory for one item, at 1, 10 and 100 times a usual size. */
+public final class GrowthSuite {
+
+    private static final Resource SEAT = Resource.named("seat");
+
+    private interface Measurement {
+        Cost at(int size) throws Exception;
+    }
+
+    private final int rounds;
+    private final Page page = new Page("How costs grow");
+
+    public GrowthSuite(int rounds) {
+        this.rounds = rounds;
+    }
+
+    public Page run() throws Exception {
+        Quiet.please();
+        page.paragraph(
+                "Each figure is for one item, so equal figures mean linear growth. Items are all created, then weighed on the heap, then ended. Locks are in this JVM unless a store is named.");
+        curve("Held names", 1_000, GrowthSuite::names);
+        curve("Waiters of one name, served", 100, size -> waiters(size, all -> {}));
+        curve(
+                "Waiters of one name, cancelled from the last to the first",
+                100,
+                size -> waiters(size, all -> {
+                    Collections.reverse(all);
+                    all.forEach(waiter -> waiter.cancel(false));
+                }));
+        try (var app = new SpringApplicationBuilder(Seats.class)
+                .web(WebApplicationType.NONE)
+                .run("--logging.level.root=off", "--spring.main.banner-mode=off", "--coordination.store=local")) {
+            curve("Calls of `@WithLock` with different keys in one transaction", 200, size -> transaction(app, size));
+        }
+        curve("Queued operations", 1_000, GrowthSuite::operations);
+        curve("Unread messages of 100 bytes, at sender and receiver together", 1_000, WaitingMessages::measure);
+        curve("Rows in PostgreSQL: time of a lock, bytes of a row", 10_000, StoreGrowth::rows);
+        curve(
+                "Instances on Redis, 10,000 names: time of a lock, bytes of an instance",
+                1,
+                size -> StoreGrowth.instances(size, 10_000));
+        curve("The same, all on one name", 1, size -> StoreGrowth.instances(size, 1));
+        return page;
+    }
+
+    private void curve(String title, int usual, Measurement measurement) throws Exception {
+        Cost unused = measurement.at(100 * usual);
+        List<List<String>> rows = new ArrayList<>();
+        for (int size = usual; size <= 100 * usual; size *= 10) {
+            List<Cost> costs = new ArrayList<>();
+            for (int round = 0; round < rounds; round++) {
+                costs.add(measurement.at(size));
+            }
+            rows.add(List.of(
+                    "" + size,
+                    Spread.of(costs.stream().map(Cost::micros).toList()).inWords(),
+                    Spread.of(costs.stream().map(Cost::bytes).toList()).inWords()));
+        }
+        System.out.println(title + " " + rows);
+        page.table(title, List.of("size", "µs", "bytes"), rows);
+    }
+
+    private static Cost names(int size) throws Exception {
+        try (var locks = DistributedLockManager.inThisJvm()) {
+            List<Lease> held = new ArrayList<>();
+            return Cost.of(
+                    size,
+                    () -> {
+                        for (int i = 0; i < size; i++) {
+                            held.add(locks.acquire(Resource.of("seat", "" + i)));
+                        }
+                    },
+                    () -> held.forEach(Lease::close));
+        }
+    }
+
+    private static Cost waiters(int size, Consumer<List<CompletableFuture<Lease>>> beforeRelease) throws Exception {
+        try (var locks = DistributedLockManager.inThisJvm()) {
+            Lease held = locks.acquire(SEAT);
+            List<CompletableFuture<Lease>> all = new ArrayList<>();
+            return Cost.of(
+                    size,
+                    () -> {
+                        for (int i = 0; i < size; i++) {
+                            all.add(locks.acquireAsync(SEAT, LockOptions.defaults()));
+                        }
+                    },
+                    () -> {
+                        beforeRelease.accept(all);
+                        held.close();
+                        all.stream()
+                                .filter(waiter -> !waiter.isCancelled())
+                                .forEach(waiter -> waiter.join().close());
+                    });
+        }
+    }
+
+    private static Cost transaction(ApplicationContext app, int size) throws Exception {
+        PlatformTransactionManager transactions = app.getBean(PlatformTransactionManager.class);
+        var open = transactions.getTransaction(null);
+        return Cost.of(
+                size,
+                () -> IntStream.range(0, size).forEach(app.getBean(Seats.class)::sell),
+                () -> transactions.commit(open));
+    }
+
+    private static Cost operations(int size) throws Exception {
+        try (var operations =
+                new OperationExecutorBuilder().queueCapacity(2 * size).build()) {
+            CompletableFuture<String> gate = new CompletableFuture<>();
+            Operation<String> operation = Operation.of("wait", context -> gate.join());
+            return Cost.of(size, () -> IntStream.range(0, size).forEach(i -> operations.submit(operation)), () -> {
+                gate.complete("");
+                operations.execute(operation);
+            });
+        }
+    }
+
+    @EnableAutoConfiguration(excludeName = "com.baomidou.lock.spring.boot.autoconfigure.LockAutoConfiguration")
+    static class Seats {
+
+        @Bean
+        static PlatformTransactionManager transactions() {
+            return new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:"));
+        }
+
+        @WithLock(name = "seat", key = "#p0")
+        public void sell(int seat) {}
+    }
+}

@@ -1,0 +1,24 @@
+package io.coordination.benchmarks.report;
+
+/** The time and the memory of one item among many. */
+public record Cost(double micros, double bytes) {
+
+    /** A part of the measured work. */
+    public interface Work {
+        void run() throws Exception;
+    }
+
+    /** The time covers both parts. The memory is the growth of the heap between them. */
+    public static Cost of(int items, Work fill, Work drain) throws Exception {
+        long before = Heap.used();
+        long nanos = time(fill);
+        long bytes = Heap.grownSince(before, drain);
+        return new Cost((nanos + time(drain)) / 1e3 / items, (double) bytes / items);
+    }
+
+    private static long time(Work work) throws Exception {
+        long start = System.nanoTime();
+        work.run();
+        return System.nanoTime() - start;
+    }
+}

@@ -1,0 +1,9 @@
+package io.coordination.election;
+
+class WarmUpTests {
+
+    @Test
+    void itGoesThroughAStepDownAndATakeover() {
+        assertThat(WarmUp.run()).isTrue();
+    }
+}
