@@ -2,10 +2,13 @@ package io.coordination.operation;
 
 import io.coordination.operation.OperationSurroundings.Surrounding;
 import io.coordination.runtime.RunningBody;
+import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,7 +21,21 @@ final class AfterStep implements Effects {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
 
-    private final StepLock steps;
+    /**
+     * The parts of the executor that effects reach.
+     *
+     * @param workers has a worker run an operation whose turn has come
+     * @param moved wakes the threads that wait under the lock
+     */
+    record Targets(
+            Lifecycle lifecycle,
+            ObserverQueue observers,
+            Alarm alarm,
+            Executor callbacks,
+            Consumer<OperationCall<?>> workers,
+            Runnable moved) {}
+
+    private final Targets targets;
     private final boolean isOnTimer;
 
     private @Nullable List<Runnable> effects;
@@ -27,15 +44,15 @@ final class AfterStep implements Effects {
     private @Nullable List<OperationCall<?>> begun;
 
     /** @param isOnTimer whether it is run on the thread of the timer */
-    AfterStep(StepLock steps, boolean isOnTimer) {
-        this.steps = steps;
+    AfterStep(Targets targets, boolean isOnTimer) {
+        this.targets = targets;
         this.isOnTimer = isOnTimer;
     }
 
     @Override
     public void begun(Turn turn, Moment now) {
         Duration waited = OperationReports.waited(turn, now);
-        steps.observers.add(observer -> observer.started(turn.id, turn.operation.name(), turn.priority, waited));
+        targets.observers.add(observer -> observer.started(turn.id, turn.operation.name(), turn.priority, waited));
         log.debug("{} begins, having waited {}", turn, waited);
         OperationCall<?> call = (OperationCall<?>) turn;
         call.signalTurn();
@@ -48,7 +65,7 @@ final class AfterStep implements Effects {
     public void told(Turn turn, Ending how, @Nullable Object result) {
         effects =
                 Turn.with(effects, () -> passOn(((OperationCall<?>) turn).tell(how.outcome(), result, how.failure())));
-        steps.moved();
+        targets.moved.run();
     }
 
     /** Completes the stages of a future: here if it has none; else elsewhere, as they may hold up this thread. */
@@ -114,11 +131,11 @@ final class AfterStep implements Effects {
                 turn.options.onAbandoned(),
                 rollback == null ? "interrupts, or OperationContext.onCancel" : "interrupts",
                 stack);
-        steps.observers.add(observer -> observer.abandoned(status));
+        targets.observers.add(observer -> observer.abandoned(status));
         if (rollback != null) {
-            steps.observers.add(observer -> observer.rollbackAbandoned(rollback));
+            targets.observers.add(observer -> observer.rollbackAbandoned(rollback));
         }
-        steps.moved();
+        targets.moved.run();
     }
 
     @Override
@@ -127,7 +144,7 @@ final class AfterStep implements Effects {
         if (turn.caller != null) {
             turn.caller.awaits(turn);
         }
-        steps.moved();
+        targets.moved.run();
     }
 
     @Override
@@ -141,13 +158,13 @@ final class AfterStep implements Effects {
             passOn(call.tell(report.outcome(), result, report.failure()));
             passOn(call.complete(report));
         });
-        report.rollbacks().forEach(rollback -> steps.observers.add(observer -> observer.rolledBack(rollback)));
-        steps.observers.add(observer -> observer.settled(report));
+        report.rollbacks().forEach(rollback -> targets.observers.add(observer -> observer.rolledBack(rollback)));
+        targets.observers.add(observer -> observer.settled(report));
         if (call.surrounding != Surrounding.NONE) {
-            steps.observers.addTask(() -> endSurrounding(call, report));
+            targets.observers.addTask(() -> endSurrounding(call, report));
         }
         call.signalTurn();
-        steps.moved();
+        targets.moved.run();
     }
 
     private static void endSurrounding(OperationCall<?> call, OperationReport report) {
@@ -160,21 +177,21 @@ final class AfterStep implements Effects {
 
     @Override
     public void stalled(Duration since, Moment now) {
-        List<OperationStatus> running = steps.lifecycle.begun().stream()
+        List<OperationStatus> running = targets.lifecycle.begun().stream()
                 .map(turn -> ((OperationCall<?>) turn).status(now))
                 .toList();
         log.warn(
                 "Nothing has moved in {} for {} although {} operations are queued. Running: {}",
-                steps.lifecycle.turns.book.rules.executor(),
+                targets.lifecycle.turns.book.rules.executor(),
                 since,
-                steps.lifecycle.turns.book.queued,
+                targets.lifecycle.turns.book.queued,
                 running);
-        steps.observers.add(observer -> observer.stalled(since, running));
+        targets.observers.add(observer -> observer.stalled(since, running));
     }
 
     @Override
     public void wakeAt(long nanos) {
-        steps.alarm.ringNoLaterThan(nanos);
+        targets.alarm.ringNoLaterThan(nanos);
     }
 
     void endShutDown(CompletableFuture<@Nullable Void> ended) {
@@ -187,12 +204,12 @@ final class AfterStep implements Effects {
             effects.forEach(Runnable::run);
         }
         if (callbacks != null) {
-            callbacks.forEach(steps.callbacks::execute);
+            callbacks.forEach(targets.callbacks::execute);
         }
         if (begun != null) {
-            begun.forEach(steps.workers);
+            begun.forEach(targets.workers);
         }
-        steps.observers.tell();
+        targets.observers.tell();
     }
 
     /** As {@link #run}, but leaves one operation whose turn has come to the calling thread, a worker; null if there is none. */

@@ -5,43 +5,28 @@ import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LeaseState;
 import io.coordination.lock.LockOptions;
-import io.coordination.lock.Resource;
 import java.time.Duration;
-import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The lease of an operation: acquired before its body, and kept through its rollback. */
 final class CallLease {
 
-    /** The lock of an operation. */
-    record Lock(Resource resource, LockOptions options) {
-
-        Lock {
-            Objects.requireNonNull(resource, "resource");
-            Objects.requireNonNull(options, "options");
-        }
-    }
-
     private final Operation<?> operation;
     private final OperationOptions options;
-    private final Lock lock;
+    private final OperationLock lock;
     private final @Nullable DistributedLockManager manager;
     private volatile @Nullable Lease held;
 
-    CallLease(Operation<?> operation, OperationOptions options, Lock lock, @Nullable DistributedLockManager manager) {
+    CallLease(
+            Operation<?> operation,
+            OperationOptions options,
+            OperationLock lock,
+            @Nullable DistributedLockManager manager) {
         this.operation = operation;
         this.options = options;
         this.lock = lock;
         this.manager = manager;
-    }
-
-    /** The lease of an operation, or of the one in which it is nested; null if there is none. */
-    static @Nullable CallLease of(OperationCall<?> call) {
-        OperationCall<?> at = call;
-        while (at != null && at.lease == null) {
-            at = (OperationCall<?>) at.outer;
-        }
-        return at == null ? null : at.lease;
     }
 
     @Nullable
@@ -49,15 +34,15 @@ final class CallLease {
         return held;
     }
 
-    /** Acquires it for the body, unless an earlier attempt did. Its loss cancels the operation. */
-    Lease forBody(OperationCall<?> call) throws InterruptedException {
+    /** Acquires it for the body, unless an earlier attempt did.  */
+    Lease forBody(Consumer<LeaseLostException> onLost) throws InterruptedException {
         Lease mine = held;
         if (mine != null) {
             mine.ensureHeld();
             return mine;
         }
         Lease taken = acquire(lock.options());
-        taken.onLost(loss -> call.owner.cancel(call, exceptionOf(taken)));
+        taken.onLost(loss -> onLost.accept(exceptionOf(taken)));
         return taken;
     }
 

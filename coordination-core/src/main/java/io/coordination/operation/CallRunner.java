@@ -241,7 +241,7 @@ final class CallRunner {
         /** Reports to the state machine. If all is done and no lease is to be given back, the turn passes on at once. */
         private @Nullable Step report(StepLock.Action<Step> event) {
             boolean hasLeases = call.hasLeases();
-            AfterStep after = new AfterStep(steps, false);
+            AfterStep after = new AfterStep(steps.targets, false);
             Step following = steps.step(
                     (now, out) -> {
                         Step next = event.run(now, out);
@@ -264,7 +264,7 @@ final class CallRunner {
 
         private @Nullable Step done() {
             giveBackLeases();
-            AfterStep after = new AfterStep(steps, false);
+            AfterStep after = new AfterStep(steps.targets, false);
             steps.step(
                     (now, out) -> {
                         lifecycle.end(call, now, out);

@@ -36,7 +36,7 @@ public final class Operation<T extends @Nullable Object> {
     private final @Nullable String key;
     private final List<Dependency> dependencies;
     private final @Nullable Rollback rollback;
-    private final CallLease.@Nullable Lock lock;
+    private final @Nullable OperationLock lock;
     private final @Nullable UnaryOperator<OperationOptions> changes;
 
     private Operation(
@@ -47,7 +47,7 @@ public final class Operation<T extends @Nullable Object> {
             @Nullable String key,
             List<Dependency> dependencies,
             @Nullable Rollback rollback,
-            CallLease.@Nullable Lock lock,
+            @Nullable OperationLock lock,
             @Nullable UnaryOperator<OperationOptions> changes) {
         this.name = name;
         this.body = body;
@@ -139,7 +139,7 @@ public final class Operation<T extends @Nullable Object> {
 
     /** Has it hold a lease while it runs and while it is rolled back: acquired when the turn comes. */
     public Operation<T> withLock(Resource resource, LockOptions options) {
-        CallLease.Lock value = new CallLease.Lock(resource, options);
+        OperationLock value = new OperationLock(resource, options);
         return new Operation<>(name, body, isAsync, id, key, dependencies, rollback, value, changes);
     }
 
@@ -201,7 +201,8 @@ public final class Operation<T extends @Nullable Object> {
         return rollback;
     }
 
-    CallLease.@Nullable Lock lock() {
+    @Nullable
+    OperationLock lock() {
         return lock;
     }
 

@@ -236,7 +236,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
 
     @Override
     public Optional<Lease> lease() {
-        CallLease own = CallLease.of(this);
+        CallLease own = nearestLease();
         return own == null ? Optional.empty() : Optional.ofNullable(own.held());
     }
 
@@ -332,6 +332,16 @@ final class OperationCall<T extends @Nullable Object> extends Turn
             return own;
         }
         return lease == null ? own : with(own, lease);
+    }
+
+    /** Its lease, or that of an operation in which it is nested; null if there is none. */
+    @Nullable
+    CallLease nearestLease() {
+        OperationCall<?> at = this;
+        while (at != null && at.lease == null) {
+            at = (OperationCall<?>) at.outer;
+        }
+        return at == null ? null : at.lease;
     }
 
     private void keep(CallLease kept) {

@@ -26,9 +26,7 @@ final class StepLock {
     final TimeSource time;
     final Alarm alarm;
     final ObserverQueue observers;
-    final Executor callbacks;
-    /** Has a worker run an operation whose turn has come. */
-    final Consumer<OperationCall<?>> workers;
+    final AfterStep.Targets targets;
 
     final ReentrantLock lock = new ReentrantLock();
     /** Signalled when an operation has ended or its caller was told, or a place or a key may be free. */
@@ -42,12 +40,11 @@ final class StepLock {
         this.time = builder.timeSource;
         this.observers = new ObserverQueue(builder.observers);
         this.alarm = alarm;
-        this.callbacks = callbacks;
-        this.workers = workers;
+        this.targets = new AfterStep.Targets(lifecycle, observers, alarm, callbacks, workers, this::moved);
     }
 
     <R extends @Nullable Object> R step(Action<R> action) {
-        AfterStep after = new AfterStep(this, false);
+        AfterStep after = new AfterStep(targets, false);
         R result = step(action, after);
         after.run();
         return result;

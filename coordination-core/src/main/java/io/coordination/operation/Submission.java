@@ -46,7 +46,7 @@ final class Submission {
         OperationOptions options = operation.options(defaultOptions);
         String given = operation.id();
         String id = given == null ? operation.name() + "#" + numbers.incrementAndGet() : given;
-        CallLease.Lock lock = operation.lock();
+        OperationLock lock = operation.lock();
         return new OperationCall<>(
                 owner,
                 operation,
@@ -72,7 +72,7 @@ final class Submission {
     List<OperationHandle<?>> enter(List<OperationCall<?>> calls) {
         OperationCall<?> within = threads.current();
         List<OperationHandle<?>> handles = new ArrayList<>(calls);
-        AfterStep after = new AfterStep(steps, false);
+        AfterStep after = new AfterStep(steps.targets, false);
         Admission admission = steps.step((now, out) -> enterOrWait(calls, handles, within, out), after);
         after.run();
         if (admission instanceof Refused refused) {

@@ -247,7 +247,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
 
     /** On the thread of the timer. Returns when something is due next. */
     private long ring() {
-        AfterStep after = new AfterStep(steps, true);
+        AfterStep after = new AfterStep(steps.targets, true);
         long next = steps.step(this::tick, after);
         after.run();
         return next;

@@ -41,7 +41,7 @@ final class TurnLending {
 
     /** Lends the turn once, or waits for one move, unless that is {@code done}. Checked under the lock of the executor. */
     void awaitOnce(OperationCall<?> self, Wait wait, BooleanSupplier done, long nanos) throws InterruptedException {
-        AfterStep after = new AfterStep(steps, false);
+        AfterStep after = new AfterStep(steps.targets, false);
         OperationCall<?> lent = lendOrWait(self, wait, done, nanos, after);
         if (lent == null) {
             return;

@@ -95,7 +95,7 @@ final class Undoing {
                 .withTimeout(options().rollbackTimeout());
         for (Turn at = turn; at != null; at = at.outer) {
             String key = at.operation.key();
-            CallLease.Lock lock = at.operation.lock();
+            OperationLock lock = at.operation.lock();
             again = key != null && again.key() == null ? again.withKey(key) : again;
             again = lock != null && again.lock() == null ? again.withLock(lock.resource(), lock.options()) : again;
         }

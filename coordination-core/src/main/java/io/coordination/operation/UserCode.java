@@ -60,7 +60,7 @@ final class UserCode {
         if (call.lease == null) {
             return run();
         }
-        Lease held = call.lease.forBody(call);
+        Lease held = call.lease.forBody(loss -> call.owner.cancel(call, loss));
         Object result = null;
         // If the lease is lost, closing the frame throws that, or adds it to what the body throws.
         try (LeaseFrame frame = held.enter()) {
@@ -95,7 +95,7 @@ final class UserCode {
         Runnable putBack = undoes.surrounding.transactions().leaveEnded();
         Scope scope = enterSurrounding(undoes);
         try {
-            CallLease lease = CallLease.of(undoes);
+            CallLease lease = undoes.nearestLease();
             if (lease == null) {
                 reached = true;
                 rollback.undo(context);

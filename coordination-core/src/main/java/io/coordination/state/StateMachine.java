@@ -295,28 +295,30 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
 
     /** Tells of a change as soon as it is known to stay. Takes it back if the transaction of the caller is rolled back. */
     private void settle(TransitionRecord<S> entry, Present<S> before, Present<S> now) {
-        Consumer<Boolean> settled = stays -> {
-            if (!stays) {
+        if (shared == null) {
+            announce(entry, before, now);
+            return;
+        }
+        shared.afterTransaction(stays -> {
+            if (stays) {
+                announce(entry, before, now);
+            } else {
                 isStale = true;
                 // Of several changes in one transaction the first one is taken back first
                 present = present.version() > before.version() ? before : present;
-            } else if (entry.status() == TransitionStatus.COMMITTED) {
-                settings.observers.tell(observer -> observer.changed(this, entry));
-                tellListeners(before.state(), now.state());
             }
-        };
-        if (shared == null) {
-            settled.accept(true);
-        } else {
-            shared.afterTransaction(settled);
-            shared.throwFailure();
-        }
+        });
+        shared.throwFailure();
     }
 
-    private void tellListeners(S before, S now) {
+    private void announce(TransitionRecord<S> entry, Present<S> before, Present<S> now) {
+        if (entry.status() != TransitionStatus.COMMITTED) {
+            return;
+        }
+        settings.observers.tell(observer -> observer.changed(this, entry));
         for (StateListener<S> listener : listeners) {
             try {
-                listener.onStateChange(before, now);
+                listener.onStateChange(before.state(), now.state());
             } catch (RuntimeException | Error failure) {
                 settings.observers.tell(observer -> observer.listenerFailed(this, failure));
             }

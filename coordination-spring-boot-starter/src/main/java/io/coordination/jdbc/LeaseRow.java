@@ -20,6 +20,9 @@ import java.time.temporal.ChronoUnit;
  */
 record LeaseRow(String owner, String thread, long tokenBase, long remaining, String next, boolean othersWait) {
 
+    /** Microseconds for which a free lock is reserved for the next ticket. */
+    static final long RESERVATION = 250_000;
+
     /** The columns; %s is the present time. */
     static final String COLUMNS = "owner, thread, token_base, lease_until - %s, next_owner, others_wait";
 
@@ -53,7 +56,7 @@ record LeaseRow(String owner, String thread, long tokenBase, long remaining, Str
 
     AcquireAnswer.Busy busy() {
         // A free lock is reserved for the next ticket
-        long micros = isHeld() ? remaining : remaining + LeaseSql.RESERVATION;
+        long micros = isHeld() ? remaining : remaining + RESERVATION;
         Duration askAgain = Duration.of(Math.max(0, micros), ChronoUnit.MICROS);
         return isHeld()
                 ? new AcquireAnswer.Busy(

@@ -15,7 +15,7 @@ import org.springframework.jdbc.core.JdbcOperations;
  *
  * <ul>
  *   <li>The holder extends its lease, and keeps its token.
- *   <li>A free lock goes to the caller, unless an earlier ticket is next and the lock has been free for less than {@link #RESERVATION}.
+ *   <li>A free lock goes to the caller, unless an earlier ticket is next and the lock has been free for less than {@link LeaseRow#RESERVATION}.
  *   <li>A caller that is refused becomes the next one, unless an earlier ticket is. Of further ones the row only says that there are some.
  * </ul>
  *
@@ -30,9 +30,6 @@ record LeaseSql(
         String take,
         String look,
         @Nullable String takeIfUnused) {
-
-    /** Microseconds for which a free lock is reserved for the next ticket. */
-    static final long RESERVATION = 250_000;
 
     private static final int MOST_OF_A_THREAD = 60;
 

@@ -16,7 +16,7 @@ final class MariaDbLeaseSql {
         String mine = "owner = values(owner)";
         String granted = "(" + mine
                 + " or lease_until <= values(token_base) and (next_ticket = 0 or next_ticket >= values(ticket)"
-                + " or lease_until + " + LeaseSql.RESERVATION + " <= values(token_base)))";
+                + " or lease_until + " + LeaseRow.RESERVATION + " <= values(token_base)))";
         String others = "(others_wait <> 0 or next_ticket <> 0 and next_owner <> values(owner))";
         return "insert into " + table
                 + " (id, lock_name, lock_key, owner, ticket, thread, token_base, lease_until,"

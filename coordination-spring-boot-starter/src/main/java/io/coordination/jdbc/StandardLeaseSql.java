@@ -41,7 +41,7 @@ final class StandardLeaseSql {
         String mine = "held.owner = asked.owner";
         String free =
                 "held.lease_until <= asked.token_base and (held.next_ticket = 0 or held.next_ticket >= asked.ticket"
-                        + " or held.lease_until + " + LeaseSql.RESERVATION + " <= asked.token_base)";
+                        + " or held.lease_until + " + LeaseRow.RESERVATION + " <= asked.token_base)";
         String granted = "(" + mine + " or " + free + ")";
         // An earlier ticket that did not come within its reservation is forgotten too
         String nextIsServed = granted

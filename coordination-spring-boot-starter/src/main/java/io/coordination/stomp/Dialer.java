@@ -81,8 +81,7 @@ final class Dialer {
             return address;
         }
         try {
-            return new URI(
-                    address.getScheme(), null, address.getHost(), address.getPort(), StompTransport.PATH, null, null);
+            return new URI(address.getScheme(), null, address.getHost(), address.getPort(), Hub.PATH, null, null);
         } catch (URISyntaxException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

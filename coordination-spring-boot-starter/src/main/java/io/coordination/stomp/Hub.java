@@ -23,6 +23,8 @@ import org.slf4j.LoggerFactory;
 /** Listens at a port, and opens a pipe for each connection that asks for a WebSocket. */
 final class Hub {
 
+    static final String PATH = "/coordination";
+
     private static final Logger LOG = LoggerFactory.getLogger(Hub.class);
 
     /** The pause in accepting connections when there are too many, or after a failure. */
@@ -165,7 +167,7 @@ final class Hub {
         }
 
         private void answer(ByteBuffer rest) throws ProtocolException {
-            if (!request.path().equals(StompTransport.PATH)) {
+            if (!request.path().equals(PATH)) {
                 refuse("404 Not Found");
             } else if (request.isFromBrowser()) {
                 refusals.refused(

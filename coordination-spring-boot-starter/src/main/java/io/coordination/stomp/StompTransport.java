@@ -18,8 +18,6 @@ import org.springframework.boot.ssl.SslBundle;
  */
 public final class StompTransport implements Transport {
 
-    static final String PATH = "/coordination";
-
     /**
      * How a transport is set up.
      *
