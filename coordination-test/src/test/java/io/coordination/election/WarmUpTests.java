@@ -1,5 +1,9 @@
 package io.coordination.election;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
 class WarmUpTests {
 
     @Test
