@@ -252,7 +252,7 @@ class NestingTests {
         }));
         assertThatThrownBy(() -> kept.get().start(ops.logs("late")))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("whose body has left");
+                .hasMessageContaining("whose body has returned");
         assertThat(ops.log).isEmpty();
     }
 

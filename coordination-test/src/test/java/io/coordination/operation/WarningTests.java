@@ -63,7 +63,7 @@ class WarningTests {
         ops.submitAndEnter(Operation.of("stuck", context -> ops.stay()));
         ops.time.advance(SECOND.multipliedBy(2));
         assertThat(onlyWarning().getFormattedMessage())
-                .contains("stuck#1", "does not leave", "PT1S", "HOLD", "coordination-operations-");
+                .contains("stuck#1", "still runs", "PT1S", "HOLD", "coordination-operations-");
         assertThat(isInside(onlyWarning(), "stay")).isTrue();
     }
 
@@ -76,7 +76,7 @@ class WarningTests {
         ops.time.advance(SECOND.multipliedBy(2));
         assertThat(onlyWarning().getFormattedMessage())
                 .startsWith("The rollback of fails")
-                .contains("does not leave");
+                .contains("still runs");
         assertThat(isInside(onlyWarning(), "stay")).isTrue();
     }
 

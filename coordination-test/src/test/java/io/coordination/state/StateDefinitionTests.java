@@ -82,6 +82,6 @@ class StateDefinitionTests {
         assertThatThrownBy(() -> StateDefinition.<Order, Event>named("order")
                         .ends(Order.PAID)
                         .build())
-                .hasMessageContaining("Name an initial state");
+                .hasMessageContaining("it has no initial state. Name one");
     }
 }

@@ -130,7 +130,7 @@ class MessagesOverHttpTests {
         assertThat(health()).startsWith("joining: it looks for a point at which to begin");
 
         synchronizer.become(FakeSynchronizer.status(State.RESYNCING));
-        assertThat(health()).startsWith("resyncing: it has missed what nobody has any more");
+        assertThat(health()).startsWith("resyncing: it has missed messages that are no longer kept");
 
         synchronizer.become(status(State.JOINED, new MemberProgress(BOX_C, true, false, 5, 5)));
         assertThat(health()).isEqualTo("joined; went on without box-c/19, which was silent or behind for too long");

@@ -115,7 +115,7 @@ class AnnotationValidatorTests {
     void aSkipFromTheConfigurationIsCheckedAsWell() {
         assertProblems(
                 LockContext.with(Valid.class).withPropertyValues("coordination.locks.names.valid.when-busy=skip"),
-                "Valid.run(): a skipped call cannot be told from its result");
+                "Valid.run(): a skipped call has no value for its return type");
         assertProblems(LockContext.with(Valid.class));
     }
 

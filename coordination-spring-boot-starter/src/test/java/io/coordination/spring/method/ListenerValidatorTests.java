@@ -24,7 +24,7 @@ class ListenerValidatorTests {
                 ListenerContext.with(Unreachable.class),
                 "Unreachable.hidden(String): a private method would be called without the advice",
                 "Unreachable.shared(String): a static method would be called without the bean",
-                "Unreachable.answers(String): it returns CompletableFuture, which nobody would get or wait for",
+                "Unreachable.answers(String): it returns CompletableFuture, which would be ignored",
                 "Unreachable.nothing(): it takes 0 parameters that are not those of a listener",
                 "Unreachable.three(String, ReceivedMessage, int): it takes 3 parameters that are not those of a listener",
                 "Unreachable.two(String, String): it takes 2 parameters that are not those of a listener",

@@ -39,7 +39,7 @@ class OperationValidatorTests {
                 "Settings.twoNames(): the annotation contradicts itself",
                 "Settings.noLimit(): cancelGrace = \"none\" is not a duration",
                 "Settings.retriedFlux(): retries: a Flux is not tried again",
-                "Settings.joinedFlux(): whenDuplicate: nobody can join a Flux");
+                "Settings.joinedFlux(): whenDuplicate: a Flux cannot be joined");
     }
 
     @Test
