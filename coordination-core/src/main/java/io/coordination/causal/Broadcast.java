@@ -122,6 +122,10 @@ final class Broadcast {
             return;
         }
         remote.linked = true;
+        if (!remote.isJoined()) {
+            // It may have joined since the last link, so it counts until its next digest
+            remote.phase = null;
+        }
         processes.mayLackLinks();
         remote.waitedFor = true;
         remote.lastProgressAt = now;

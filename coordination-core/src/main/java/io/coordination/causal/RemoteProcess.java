@@ -27,7 +27,7 @@ final class RemoteProcess {
     /** Whether messages are kept until it has handled them. */
     boolean waitedFor = true;
 
-    /** Null until it has sent a digest. */
+    /** Null until a digest says it. */
     @Nullable
     Phase phase;
 

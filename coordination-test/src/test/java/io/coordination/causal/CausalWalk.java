@@ -306,8 +306,7 @@ final class CausalWalk {
                 problem(by.self + " says after " + waited + " ns that " + left.process() + " is behind");
             }
         }
-        // A frozen process takes a step only because the walk has asked for its status
-        if (left.reason() == Reason.SILENT && !by.end.isFrozen()) {
+        if (left.reason() == Reason.SILENT) {
             long apart = links.apart(by.end, ends.get(left.process()));
             if (apart < patience) {
                 problem(by.self + " has lost its patience with " + left.process() + " after " + apart + " ns");

@@ -62,6 +62,13 @@ class CausalWalkTests {
         assertThat(SimulateMessages.violation(seed, new CausalRules())).isNull();
     }
 
+    /** A link returns to a process that has joined or stood still meanwhile. */
+    @ParameterizedTest
+    @ValueSource(longs = {650, 2742, 6138, 9898, 15894})
+    void aProcessThatLinksAgainIsWaitedFor(long seed) {
+        assertThat(SimulateMessages.violation(seed, new CausalRules())).isNull();
+    }
+
     private static Map<String, Long> perThousand(Map<String, Long> counts, long seeds) {
         Map<String, Long> scaled = new TreeMap<>();
         counts.forEach((what, count) -> scaled.put(what, count * 1_000 / seeds));

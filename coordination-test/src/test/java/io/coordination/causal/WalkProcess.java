@@ -42,6 +42,7 @@ final class WalkProcess implements MessageObserver {
     int joins;
 
     private long joinedAt;
+    private MessagesStatus whenFrozen;
 
     /** Messages that are being published, the one within the handler of another one first. */
     private final Deque<Integer> publishing = new ArrayDeque<>();
@@ -84,6 +85,7 @@ final class WalkProcess implements MessageObserver {
     /** Others may not have heard yet that it has joined. They do so only afterwards. */
     void freeze(Duration length) {
         joinedAt = isPresent() ? joinedAt : walk.time.now().nanos() + length.toNanos();
+        whenFrozen = status();
         end.freeze(length);
     }
 
@@ -155,8 +157,13 @@ final class WalkProcess implements MessageObserver {
         return isJoined() && walk.time.now().nanos() - joinedAt > LONG_ENOUGH;
     }
 
+    /** Reading the status is a step, and a frozen process takes none. */
+    private MessagesStatus status() {
+        return end.isFrozen() ? whenFrozen : synchronizer.status();
+    }
+
     boolean isJoined() {
-        return synchronizer.status().state() == MessagesStatus.State.JOINED;
+        return status().state() == MessagesStatus.State.JOINED;
     }
 
     /** Whether it was there when a message was published. */
@@ -173,7 +180,7 @@ final class WalkProcess implements MessageObserver {
     }
 
     boolean hasBeenGiven(MessageId id) {
-        return synchronizer.status().clock().get(id.sender().toString()) >= id.number();
+        return status().clock().get(id.sender().toString()) >= id.number();
     }
 
     boolean hasSkipped(int message) {
