@@ -67,6 +67,12 @@
             <artifactId>lincheck</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- Puts mutants in the place of shipped classes -->
+        <dependency>
+            <groupId>net.bytebuddy</groupId>
+            <artifactId>byte-buddy-agent</artifactId>
+            <scope>test</scope>
+        </dependency>
         <dependency>
             <groupId>ch.qos.logback</groupId>
             <artifactId>logback-classic</artifactId>

@@ -9,7 +9,6 @@ import io.coordination.time.Alarm;
 record Arrivals(
         KnownProcesses processes,
         MessageSettings settings,
-        CausalRules rules,
         Outlet outlet,
         Transmissions transmissions,
         Repair repair,
@@ -17,7 +16,7 @@ record Arrivals(
         Deliveries deliveries) {
 
     void take(ProcessId from, Published message, boolean isJoined, long now) {
-        ProcessId sender = rules.sender(message.id());
+        ProcessId sender = message.id().sender();
         long number = message.id().number();
         Long last = processes.lastOf(sender);
         if (last != null && number <= last) {
@@ -27,7 +26,7 @@ record Arrivals(
         SenderLog log = processes.logOf(sender);
         if (log == null) {
             outlet.drop(DropReason.TOO_MANY_PROCESSES);
-        } else if (rules.isKnown(log, number)) {
+        } else if (number <= log.delivered() || log.has(number)) {
             outlet.drop(DropReason.DUPLICATE);
             digests.sendSoon(now);
         } else if (!isPossible(message)) {
@@ -57,7 +56,7 @@ record Arrivals(
         }
         long before = log.delivered();
         if (isJoined) {
-            deliveries.advance(rules.sender(message.id()), now);
+            deliveries.advance(message.id().sender(), now);
         }
         if (wasAskedFor) {
             outlet.tell(observer -> observer.repaired(message.id()));

@@ -39,19 +39,19 @@ final class Broadcast {
     private final Membership membership;
     private final Joining joining;
 
-    Broadcast(ProcessId self, MessageSettings settings, CausalRules rules, Outlet outlet) {
+    Broadcast(ProcessId self, MessageSettings settings, Outlet outlet) {
         this.outlet = outlet;
-        processes = rules.processes(self);
+        processes = new KnownProcesses(self);
         transmissions = new Transmissions(processes, outlet);
         repair = new Repair(processes, settings, outlet);
         digests = new Digests(processes, settings, outlet);
         stability = new Stability(processes, settings, outlet);
-        deliveries = new Deliveries(processes, rules, outlet, repair, digests, stability);
-        arrivals = new Arrivals(processes, settings, rules, outlet, transmissions, repair, digests, deliveries);
-        window = new PublishWindow(processes, settings, rules);
-        membership = new Membership(processes, settings, rules, outlet);
+        deliveries = new Deliveries(processes, outlet, repair, digests, stability);
+        arrivals = new Arrivals(processes, settings, outlet, transmissions, repair, digests, deliveries);
+        window = new PublishWindow(processes, settings);
+        membership = new Membership(processes, settings, outlet);
         joining = new Joining(processes, outlet, deliveries);
-        cutRequests = new CutRequests(processes, rules, outlet);
+        cutRequests = new CutRequests(processes, outlet);
     }
 
     Phase phase() {

@@ -24,13 +24,11 @@ final class CutRequests {
     private static final long KEPT = 10_000_000_000L;
 
     private final KnownProcesses processes;
-    private final CausalRules rules;
     private final Outlet outlet;
     private final SortedMap<ProcessId, Request> requests = new TreeMap<>();
 
-    CutRequests(KnownProcesses processes, CausalRules rules, Outlet outlet) {
+    CutRequests(KnownProcesses processes, Outlet outlet) {
         this.processes = processes;
-        this.rules = rules;
         this.outlet = outlet;
     }
 
@@ -77,7 +75,7 @@ final class CutRequests {
         }
         boolean isCaughtUp = phase == Phase.JOINED
                 && request.first.delivered().entrySet().stream()
-                        .allMatch(each -> rules.isCaughtUp(processes.reached(each.getKey()), each.getValue()));
+                        .allMatch(each -> processes.reached(each.getKey()) >= each.getValue());
         if (!isCaughtUp && now - request.since < LONGEST_WAIT) {
             outlet.wakeBy(now + LOOKS_AGAIN);
             return;

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 final class Deliveries implements CausalOrder.Senders<ProcessId> {
 
     private final KnownProcesses processes;
-    private final CausalRules rules;
     private final Outlet outlet;
     private final Repair repair;
     private final Digests digests;
@@ -30,15 +29,8 @@ final class Deliveries implements CausalOrder.Senders<ProcessId> {
     private @Nullable SenderLog lastNews;
     private long now;
 
-    Deliveries(
-            KnownProcesses processes,
-            CausalRules rules,
-            Outlet outlet,
-            Repair repair,
-            Digests digests,
-            Stability stability) {
+    Deliveries(KnownProcesses processes, Outlet outlet, Repair repair, Digests digests, Stability stability) {
         this.processes = processes;
-        this.rules = rules;
         this.outlet = outlet;
         this.repair = repair;
         this.digests = digests;
@@ -87,7 +79,7 @@ final class Deliveries implements CausalOrder.Senders<ProcessId> {
             return new MessageId(log.sender, log.delivered() + 1);
         }
         for (MessageId dependency : next.dependencies()) {
-            if (!rules.isMet(processes.delivered(dependency.sender()), dependency.number())) {
+            if (processes.delivered(dependency.sender()) < dependency.number()) {
                 return dependency;
             }
         }

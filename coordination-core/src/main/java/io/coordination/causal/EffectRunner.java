@@ -38,7 +38,7 @@ final class EffectRunner implements Outlet {
         self = from.self;
         channel = from.channel;
         workers = from.workers();
-        broadcast = new Broadcast(from.self, from.settings, from.rules, this);
+        broadcast = new Broadcast(from.self, from.settings, this);
         publications = new Publications(broadcast, from.settings);
         HandlerCall call = new HandlerCall(payloads, from.deadLetters, from.kept, observers, from.time);
         queues = new SubscriberQueues(workers, call, stepper, broadcast.deliveries::handled);

@@ -14,7 +14,7 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The processes that this one knows of: their messages, how far each one is, and which have left for good. */
-class KnownProcesses {
+final class KnownProcesses {
 
     /** So many that have left are remembered, to recognize their late messages. */
     private static final int MOST_OVER = 4_096;

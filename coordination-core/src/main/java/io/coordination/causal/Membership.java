@@ -17,7 +17,6 @@ final class Membership {
 
     private final KnownProcesses processes;
     private final MessageSettings settings;
-    private final CausalRules rules;
     private final Outlet outlet;
     private long lookAt = Alarm.NEVER;
 
@@ -26,10 +25,9 @@ final class Membership {
 
     private long forgottenThen;
 
-    Membership(KnownProcesses processes, MessageSettings settings, CausalRules rules, Outlet outlet) {
+    Membership(KnownProcesses processes, MessageSettings settings, Outlet outlet) {
         this.processes = processes;
         this.settings = settings;
-        this.rules = rules;
         this.outlet = outlet;
     }
 
@@ -120,7 +118,7 @@ final class Membership {
         long patience = settings.patience().toNanos();
         if (!remote.linked) {
             long longestSilence = isKeptTooMuch ? Math.min(patience, RemoteProcess.SILENCE) : patience;
-            return rules.isWaitedFor(now - remote.unlinkedAt, longestSilence) ? null : Reason.SILENT;
+            return now - remote.unlinkedAt < longestSilence ? null : Reason.SILENT;
         }
         boolean isBehind = Math.max(remote.lastProgressAt, fullSince) <= now - patience;
         return isFull
@@ -141,7 +139,8 @@ final class Membership {
             log.goneSince = now;
         }
         long known = processes.known(log);
-        if (rules.isOver(log, known)) {
+        // A process is forgotten only when all have handled its messages, however long that takes
+        if (log.forgotten() == log.delivered() && known == log.delivered()) {
             if (processes.ahead().containsKey(log.sender)) {
                 skipWhatIsAhead();
             }

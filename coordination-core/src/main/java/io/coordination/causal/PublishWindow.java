@@ -5,15 +5,13 @@ final class PublishWindow {
 
     private final KnownProcesses processes;
     private final MessageSettings settings;
-    private final CausalRules rules;
 
     /** The size of the message for which there was no room last; 0 if there has been room since. */
     private int wantedBytes;
 
-    PublishWindow(KnownProcesses processes, MessageSettings settings, CausalRules rules) {
+    PublishWindow(KnownProcesses processes, MessageSettings settings) {
         this.processes = processes;
         this.settings = settings;
-        this.rules = rules;
     }
 
     boolean hasRoom(int bytes, long now) {
@@ -39,7 +37,9 @@ final class PublishWindow {
      * publishes while messages {@linkplain #isCrowded pile up}.
      */
     boolean hasRoomForHandler(int bytes) {
-        return rules.canRespond(processes.own, bytes, settings);
+        SenderLog own = processes.own;
+        return own.known() - own.forgotten() < MessageSettings.RESERVE * (long) settings.window()
+                && own.bytes() + bytes <= MessageSettings.RESERVE * settings.unhandledBytes();
     }
 
     /** Whether messages of a sender pile up: its handlers publish more than others handle, or a process stands still. */

@@ -41,7 +41,6 @@ public final class SynchronizerBuilder {
     Scheduler scheduler;
 
     Duration farewell = Duration.ofSeconds(5);
-    CausalRules rules = new CausalRules();
     Map<String, Publishing> topics = Map.of();
     Transactions transactions = Transactions.NONE;
 

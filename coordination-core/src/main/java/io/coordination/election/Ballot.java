@@ -8,6 +8,7 @@ import io.coordination.time.Alarm;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -17,9 +18,17 @@ import org.jspecify.annotations.Nullable;
 /** The elections that this process holds, one after another: the lock, the answers, the outcome. */
 final class Ballot {
 
+    /**
+     * The highest priority first, then the most knowledge, then the lowest process id. A process that knows all that another
+     * one knows, and more, has the larger sum. So the order respects causality, and it is total.
+     */
+    private static final Comparator<Candidate> ORDER = Comparator.comparingInt(Candidate::priority)
+            .reversed()
+            .thenComparing(Comparator.comparingLong(Candidate::knowledge).reversed())
+            .thenComparing(Candidate::process);
+
     private final String group;
     private final GroupView view;
-    private final ElectionRules rules;
     private final ElectionOutlet outlet;
     private final Map<ProcessId, Answer> answers = new TreeMap<>();
     private long number;
@@ -30,10 +39,9 @@ final class Ballot {
     /** When this process got the lock; {@link Alarm#NEVER} if it does not have it. */
     private long lockedAt = Alarm.NEVER;
 
-    Ballot(String group, GroupView view, ElectionRules rules, ElectionOutlet outlet) {
+    Ballot(String group, GroupView view, ElectionOutlet outlet) {
         this.group = group;
         this.view = view;
-        this.rules = rules;
         this.outlet = outlet;
     }
 
@@ -87,7 +95,7 @@ final class Ballot {
                 candidates.add(new Candidate(process, priority, knowledge, startedAt, answer.load()));
             }
         });
-        candidates.sort(rules.order());
+        candidates.sort(ORDER);
         return List.copyOf(candidates.subList(0, Math.min(candidates.size(), ElectionResult.MOST_CANDIDATES)));
     }
 

@@ -39,7 +39,6 @@ public final class CoordinatorBuilder {
     Scheduler scheduler;
 
     Executor callbacks = Workers.onDemand("coordination-election");
-    ElectionRules rules = new ElectionRules();
 
     /** Builds a coordinator without groups. The lock manager is not closed with it. */
     public CoordinatorBuilder(ProcessId self, DistributedLockManager locks) {

@@ -52,16 +52,16 @@ final class Election {
     /** While this process steps down: the result of the election that it has held meanwhile. */
     private List<Candidate> elected = List.of();
 
-    Election(String group, GroupSettings settings, ProcessId self, ElectionRules rules, ElectionOutlet outlet) {
+    Election(String group, GroupSettings settings, ProcessId self, ElectionOutlet outlet) {
         this.group = group;
         this.settings = settings;
         this.self = self;
         this.outlet = outlet;
         mayLead = settings.mayLead();
         window = settings.window().toNanos();
-        view = new GroupView(group, self, settings, rules, outlet);
+        view = new GroupView(group, self, settings, outlet);
         backoff = new ElectionBackoff(settings, view);
-        ballot = new Ballot(group, view, rules, outlet);
+        ballot = new Ballot(group, view, outlet);
     }
 
     GroupStatus status() {

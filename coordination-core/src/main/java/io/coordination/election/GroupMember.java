@@ -66,7 +66,7 @@ final class GroupMember implements ElectionOutlet {
         this.observers = observers;
         this.lookAt = from.channel == null || from.channel.discovers() ? from.time.nanos() : Alarm.NEVER;
         this.startedAt = from.time.now().micros() / 1_000;
-        this.election = new Election(group, settings, from.self, from.rules, this);
+        this.election = new Election(group, settings, from.self, this);
     }
 
     /** The leadership of this instance, which may have ended; null if it does not lead. */

@@ -28,7 +28,6 @@ final class GroupView {
     private final String group;
     private final ProcessId self;
     private final GroupSettings settings;
-    private final ElectionRules rules;
     private final ElectionOutlet outlet;
 
     private @Nullable ProcessId leader;
@@ -49,11 +48,10 @@ final class GroupView {
     /** A linked process. Without a priority it does not want to lead. It has said this priority for the first time at {@code since}. */
     private record Linked(@Nullable Integer priority, boolean seesLeader, long since) {}
 
-    GroupView(String group, ProcessId self, GroupSettings settings, ElectionRules rules, ElectionOutlet outlet) {
+    GroupView(String group, ProcessId self, GroupSettings settings, ElectionOutlet outlet) {
         this.group = group;
         this.self = self;
         this.settings = settings;
-        this.rules = rules;
         this.outlet = outlet;
     }
 
@@ -86,7 +84,7 @@ final class GroupView {
 
     /** A process led at this moment. Returns whether that is news of a leader that is still there. */
     boolean hear(ProcessId leads, long its, long at, long now) {
-        if (!rules.isNews(its, term) || its == term && (leader == null || at <= Math.max(heardAt, lostAt))) {
+        if (its < term || its == term && (leader == null || at <= Math.max(heardAt, lostAt))) {
             return false;
         }
         leader = leads;

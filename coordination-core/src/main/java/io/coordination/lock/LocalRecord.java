@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The lease of one resource in the store of this JVM, and the queue for it. Used under its monitor. */
-class LocalRecord {
+final class LocalRecord {
 
     /** How long a free lease is kept for the first waiter once it has been woken. */
     static final long RESERVATION = Duration.ofMillis(250).toNanos();
@@ -41,7 +41,7 @@ class LocalRecord {
             queue.remove(ticket);
             owner = ticket;
             holder = request.holder();
-            base = nextBase(bases, now);
+            base = bases.next(now.micros());
             until = 0;
             prolong(request, now);
             return granted(request);
@@ -92,10 +92,6 @@ class LocalRecord {
 
     boolean isFree() {
         return owner == null;
-    }
-
-    long nextBase(HybridClock bases, Moment now) {
-        return bases.next(now.micros());
     }
 
     /** Whether no earlier ticket waits. A waiter that has not come within its reservation loses its place. */

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * Beside these, releases are repeated until the store has confirmed them or the lease must have run out.
  */
-class ResourceLock {
+final class ResourceLock {
 
     private final Resource resource;
     private final Tickets tickets;
@@ -270,7 +270,7 @@ class ResourceLock {
             return;
         }
         asking = null;
-        Tenure begun = tenure(request, granted, now);
+        Tenure begun = new Tenure(request.ticket(), request.lease(), granted, now);
         Waiter first = Objects.requireNonNull(waiters.queue.peek(), "whoever asks has a waiter");
         if (begun.isOver(now)) {
             releases.begin(request.ticket(), request.lease(), now);
@@ -285,10 +285,6 @@ class ResourceLock {
         } else {
             give(begun, now);
         }
-    }
-
-    Tenure tenure(LeaseRequest request, AcquireAnswer.Granted granted, Moment now) {
-        return new Tenure(request.ticket(), request.lease(), granted, now);
     }
 
     private void give(Tenure current, Moment now) {

@@ -5,7 +5,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** The time for which this process has the store's grant: one ticket, one token base, and the turns of one or more waiters. */
-class Tenure {
+final class Tenure {
 
     /** So many hand-overs happen inside the process when another process may wait. */
     static final int HAND_OVERS_BEFORE_OTHERS = 8;

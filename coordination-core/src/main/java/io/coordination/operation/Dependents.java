@@ -6,7 +6,7 @@ import java.util.Deque;
 import java.util.List;
 
 /** Continues or skips the operations that depend on one that has ended. */
-class Dependents {
+final class Dependents {
 
     private final TurnBook book;
 

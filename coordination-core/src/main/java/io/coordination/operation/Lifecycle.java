@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * of that operation, and this class connects the two. A pure state machine: time comes in, {@link Effects} go out. Each
  * caller is told one outcome, each operation ends once, and its turn passes on once.
  */
-class Lifecycle {
+final class Lifecycle {
 
     final Turns turns;
     private final Stall stall;
@@ -82,17 +82,13 @@ class Lifecycle {
     }
 
     private void begin(Turn turn, long latest, Moment now, Effects out) {
-        Run run = newRun(turn);
+        Run run = new Run(turn);
         turn.run = run;
         begun.add(turn);
         turn.next = run.begin(now.nanos(), latest);
         out.wakeAt(run.wakeAt());
         stall.moved(now.nanos());
         out.begun(turn, now);
-    }
-
-    Run newRun(Turn turn) {
-        return new Run(turn);
     }
 
     /** The body has left; see {@link Run#bodyLeft}. */

@@ -10,7 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The places in the queue: how many there are for which priority, and which operation is evicted for a more urgent one. */
-class QueueSpace {
+final class QueueSpace {
 
     private final TurnBook book;
     private final Dependents dependents;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The course of one operation after its turn has come. A pure state machine: it is told what happened, and returns
  * what to do next. An outcome never changes, and nothing is undone while the body runs.
  */
-class Run {
+final class Run {
 
     /** The actions that are due by now, beside the next step. */
     enum Due {

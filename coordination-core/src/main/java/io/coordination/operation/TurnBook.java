@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** All operations that are not over: by id, by place in the queue, by time limit; and the ids of those that are over. */
-class TurnBook {
+final class TurnBook {
 
     private static final Comparator<Turn> BY_EXPIRY =
             Comparator.<Turn>comparingLong(turn -> turn.expiresAt).thenComparingLong(turn -> turn.sequence);

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which operation is next. A pure state machine: time comes in. */
-class Turns {
+final class Turns {
 
     final TurnBook book;
     private final TurnRules rules;
@@ -29,23 +29,11 @@ class Turns {
     private int slotsOfAll;
 
     Turns(TurnRules rules) {
-        this(new TurnBook(rules));
-    }
-
-    private Turns(TurnBook book) {
-        this(book, new Dependents(book));
-    }
-
-    private Turns(TurnBook book, Dependents dependents) {
-        this(book, dependents, new QueueSpace(book, dependents));
-    }
-
-    Turns(TurnBook book, Dependents dependents, QueueSpace space) {
-        this.book = book;
-        this.rules = book.rules;
-        this.queue = book.queue;
-        this.dependents = dependents;
-        this.space = space;
+        this.rules = rules;
+        book = new TurnBook(rules);
+        queue = book.queue;
+        dependents = new Dependents(book);
+        space = new QueueSpace(book, dependents);
     }
 
     /** Gives each of these operations a place in the queue, or none of them. */

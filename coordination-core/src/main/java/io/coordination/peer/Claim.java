@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * One acquisition of one resource, as its process sees it: wanted, then held, until it is released or its authority is over. A
  * grant is worth the stamp it echoes plus the length of the lease, and nothing else; a majority is a set of voters.
  */
-class Claim {
+final class Claim {
 
     final Requester requester;
     final Resource resource;
@@ -213,22 +213,9 @@ class Claim {
                 && (vote.echo == null || vote.echo.nanos() < grant.echo().nanos() || vote.incarnation < incarnation);
     }
 
-    boolean isMajority(int voters) {
-        return voters >= quorum();
-    }
-
-    /** The moment from which the lease counts: the newest stamp that a majority has echoed at least. */
-    Moment counted(Moment worth, Moment now) {
-        return worth;
-    }
-
     /** Each tenure has a base of its own, above all floors that this process has heard of. */
     long freshBase(Moment now) {
         return requester.nextBase(ticket, now);
-    }
-
-    boolean isSameTenure(Vote one, Vote other) {
-        return one.base == other.base;
     }
 
     /** The first thing in every step, so that nothing that comes late revives a lease. */
@@ -255,15 +242,15 @@ class Claim {
         if (isHeld()) {
             Moment worth = worth(null);
             if (worth != null) {
-                prolong(counted(worth, now));
+                prolong(worth);
             }
             return;
         }
         for (Vote candidate : votes) {
             Moment worth = counts(candidate) ? worth(candidate) : null;
-            if (worth != null && now.nanosSince(counted(worth, now)) < authority()) {
+            if (worth != null && now.nanosSince(worth) < authority()) {
                 base = candidate.base;
-                countsFrom = counted(worth, now);
+                countsFrom = worth;
                 nextAsk = Timers.NEVER;
                 collectBy = now.nanos() + times().reservation();
                 if (!replies.isAwaited()) {
@@ -276,9 +263,8 @@ class Claim {
 
     /** The newest stamp that a majority has echoed; null if there is none. With a candidate, only grants with its base count. */
     private @Nullable Moment worth(@Nullable Vote candidate) {
-        List<Moment> echoes =
-                votes.echoes(vote -> counts(vote) && (candidate == null || isSameTenure(candidate, vote)));
-        return isMajority(echoes.size()) ? echoes.get(Math.min(quorum(), echoes.size()) - 1) : null;
+        List<Moment> echoes = votes.echoes(vote -> counts(vote) && (candidate == null || candidate.base == vote.base));
+        return echoes.size() >= quorum() ? echoes.get(quorum() - 1) : null;
     }
 
     private void prolong(Moment from) {
@@ -301,7 +287,7 @@ class Claim {
             ask(vote -> vote.echo == null || vote.echo.nanos() < renewStamp, now);
         } else {
             // Grants that are too old, or of different bases, are asked for again.
-            boolean enough = isMajority(votes.count(this::counts));
+            boolean enough = votes.count(this::counts) >= quorum();
             ask(enough || !isMissingAnything() ? vote -> true : vote -> !counts(vote), now);
         }
     }

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The newest incarnation that a process knows of each voter. It only rises, and it bounds whose grants still count. */
-class Incarnations {
+final class Incarnations {
 
     private final PeerGroup group;
     private final Map<String, Long> newest = new TreeMap<>();

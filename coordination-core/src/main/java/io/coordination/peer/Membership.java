@@ -3,10 +3,10 @@ package io.coordination.peer;
 import io.coordination.ProcessId;
 
 /** The state that all machines of one process share. They learn the newest incarnations from every answer. */
-record Membership(ProcessId self, PeerGroup group, PeerTimes times, Incarnations known, Rules rules, Outbox out) {
+record Membership(ProcessId self, PeerGroup group, PeerTimes times, Incarnations known, Outbox out) {
 
-    static Membership of(ProcessId self, PeerGroup group, PeerTimes times, Rules rules, Outbox out) {
-        return new Membership(self, group, times, rules.incarnations(group), rules, out);
+    static Membership of(ProcessId self, PeerGroup group, PeerTimes times, Outbox out) {
+        return new Membership(self, group, times, new Incarnations(group), out);
     }
 
     String node() {

@@ -60,12 +60,12 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
         this.time = from.time;
         this.alarm = new Alarm(from.scheduler, this::ring);
         this.network = from.network;
-        Rules rules = new Rules();
-        Membership member = Membership.of(self, group, from.times, rules, this::send);
+
+        Membership member = Membership.of(self, group, from.times, this::send);
         this.node = new PeerNode(
                 member,
                 from.clock,
-                from.way(rules),
+                from.way(),
                 ceiling(from.tokenCeiling, group),
                 resource -> effects.add(() -> listeners.forEach(listener -> listener.accept(resource))),
                 time.now());

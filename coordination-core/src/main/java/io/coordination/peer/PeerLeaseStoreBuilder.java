@@ -112,9 +112,9 @@ public final class PeerLeaseStoreBuilder {
         return store;
     }
 
-    Recovery.Way way(Rules rules) {
+    Recovery.Way way() {
         if (!previousVoters.isEmpty() && !previousVoters.equals(group.voters())) {
-            return rules.wayAfterChange();
+            return Recovery.wayAfterChange();
         }
         return fresh ? Recovery.Way.FRESH : Recovery.Way.READ_OR_WAIT;
     }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * One process of the group: its claims, and its vote if it has one. Pure: time comes in with every event, messages go out, and {@link #due} says when the next
  * {@link #tick} is wanted. Not safe for several threads.
  */
-class PeerNode {
+final class PeerNode {
 
     private static final long NANOS_PER_MICRO = 1_000;
 
@@ -99,7 +99,8 @@ class PeerNode {
             }
             return;
         }
-        if (!member.rules().isSameGroup(envelope.fingerprint(), fingerprint)) {
+        // Majorities of two groups need not share a voter
+        if (envelope.fingerprint() != fingerprint) {
             String reason = member.node() + " knows another group: "
                     + member.group().inWords() + ". Give all members the same coordination.peers settings.";
             member.out().answer(from, new Refused(reason));
@@ -199,7 +200,7 @@ class PeerNode {
 
     private Voter voter(Recovery.Way way, Moment now) {
         long floor = voter == null ? ceiling.floor() : Math.max(ceiling.floor(), voter.highestFloor());
-        return new Voter(member, member.rules().recovery(member, way, now), ceiling, floor, now);
+        return new Voter(member, new Recovery(member, way, now), ceiling, floor, now);
     }
 
     private @Nullable String whyNotAsking() {
@@ -208,7 +209,8 @@ class PeerNode {
                     + "; this one is " + member.self().incarnation()
                     + ". Stop one of them, or give them different coordination.node-id.";
         }
-        return member.rules().mayAsk(isIn())
+        // A cold start relies on processes that ask for nothing while their voter has no memory
+        return isIn()
                 ? null
                 : "it has just started, and takes locks when it has read from the other voters, or has waited for as long"
                         + " as a vote can last that it gave before.";
@@ -261,7 +263,7 @@ class PeerNode {
         long away = (now.micros() - lastLook.micros()) * NANOS_PER_MICRO - passed;
         lastLook = now;
         // The two clocks may run at different rates.
-        if (!member.rules().wasAway(away - passed / 50, member.times().clockDifference())) {
+        if (away - passed / 50 <= member.times().clockDifference()) {
             return now;
         }
         missed += away + away / 50;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * How a voter that has lost its memory comes to vote again: by reading from enough others what it may have granted, or by
  * waiting until all of that has run out, or, where it is allowed, by seeing that all voters start anew.
  */
-class Recovery {
+final class Recovery {
 
     /** How a voter without memory comes to vote again. */
     enum Way {
@@ -79,7 +79,7 @@ class Recovery {
     }
 
     long due() {
-        long byTime = startedAt.nanos() + quarantine();
+        long byTime = startedAt.nanos() + member.times().quarantine();
         return way == Way.WAIT ? byTime : Math.min(byTime, nextRead);
     }
 
@@ -90,33 +90,26 @@ class Recovery {
 
     /** The highest base that may have been granted and forgotten. */
     long floor(Moment now) {
-        long floor = floorByTime(now);
+        // After waiting, a voter relies on the clocks: no forgotten base is above its wall clock
+        long floor = now.micros();
         for (Answer answer : adoptable()) {
-            floor = Math.max(floor, floorOf(answer));
+            floor = Math.max(floor, answer.floor);
         }
         return floor;
     }
 
     void adopt(ObjLongConsumer<KnownLease> lease) {
         for (Answer answer : adoptable()) {
-            adoptIncarnations(answer.incarnations);
+            member.known().learn(answer.incarnations);
             answer.leases.forEach((told, until) -> lease.accept(told, until));
         }
     }
 
     // ---- rules
 
-    void adoptIncarnations(Map<String, Long> told) {
-        member.known().learn(told);
-    }
-
-    long quarantine() {
-        return member.times().quarantine();
-    }
-
-    /** Enough to have one of every quorum that this voter may have been part of. */
-    int enough() {
-        return member.group().blocking();
+    /** The voters of a new list do not know what those of the former list have granted. */
+    static Way wayAfterChange() {
+        return Way.WAIT;
     }
 
     /** An answer whose sender was replaced since, as another answer knows, may lack what the successor knows. */
@@ -125,49 +118,19 @@ class Recovery {
                 .anyMatch(other -> other.incarnations.getOrDefault(node, Long.MIN_VALUE) > answer.incarnation);
     }
 
-    boolean counts(Answer answer) {
-        return !answer.recovering;
-    }
-
-    long floorOf(Answer answer) {
-        return answer.floor;
-    }
-
-    /** After waiting, a voter relies on the clocks: no forgotten base is above its wall clock. */
-    long floorByTime(Moment now) {
-        return now.micros();
-    }
-
-    /** A base drawn by a clock that runs ahead may lie above this one's wall clock for so long. */
-    long ageForClocks() {
-        return member.times().clockDifference();
-    }
-
     /** All voters have started anew, as this one has seen, and no other member may hold a lease. */
     boolean isColdStart(Moment now) {
+        // Workers may hold leases that no voter remembers. A base from a clock that runs ahead may be above this clock.
         if (way != Way.FRESH
-                || mayOthersHold()
-                || now.nanos() - startedAt.nanos() < ageForClocks()
-                || answers.size() < othersForColdStart()) {
+                || member.group().workersMayAsk()
+                || now.nanos() - startedAt.nanos() < member.times().clockDifference()
+                || answers.size() < member.group().voters().size() - 1) {
             return false;
         }
         Map<String, Long> vector = vector();
         return answers.values().stream()
                 .allMatch(answer -> answer.isComplete()
-                        && (answer.recovering || answer.coldVector != null && isSame(answer.coldVector, vector)));
-    }
-
-    /** Members without a vote may hold leases from before, which no voter has seen. */
-    boolean mayOthersHold() {
-        return member.group().workersMayAsk();
-    }
-
-    int othersForColdStart() {
-        return member.group().voters().size() - 1;
-    }
-
-    boolean isSame(Map<String, Long> coldVector, Map<String, Long> vector) {
-        return coldVector.equals(vector);
+                        && (answer.recovering || answer.coldVector != null && answer.coldVector.equals(vector)));
     }
 
     // ---- steps
@@ -177,19 +140,20 @@ class Recovery {
             return;
         }
         answers.entrySet().removeIf(entry -> isVoid(entry.getKey(), entry.getValue()));
-        if (way != Way.WAIT && adoptable().size() >= enough()) {
+        // So many answers include a voter of every quorum that this one was part of
+        if (way != Way.WAIT && adoptable().size() >= member.group().blocking()) {
             in = true;
         } else if (isColdStart(now)) {
             in = true;
             coldVector = vector();
-        } else if (now.nanos() - startedAt.nanos() >= quarantine()) {
+        } else if (now.nanos() - startedAt.nanos() >= member.times().quarantine()) {
             in = true;
         }
     }
 
     private List<Answer> adoptable() {
         return answers.values().stream()
-                .filter(answer -> answer.isComplete() && counts(answer))
+                .filter(answer -> answer.isComplete() && !answer.recovering)
                 .toList();
     }
 

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The claims of one process. It forgets a resource that it neither wants nor holds. */
-class Requester {
+final class Requester {
 
     final Membership member;
     private final HybridClock clock;
@@ -64,7 +64,7 @@ class Requester {
             }
         }
         if (claim == null || claim.over) {
-            claim = member.rules().claim(this, request, now);
+            claim = new Claim(this, request, now);
             claims.put(request.resource(), claim);
         } else if (!claim.ticket.equals(request.ticket())) {
             reply.accept(new AcquireAnswer.Busy(

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * One vote: grants, queues and refuses for every resource. It says nothing until it is known that what it may have granted
  * before it lost its memory has been told or has run out; see {@link Recovery}.
  */
-class Voter {
+final class Voter {
 
     /** The voter refuses further resources beyond this many. */
     static final int MOST_RESOURCES = 1_000_000;
@@ -65,7 +65,8 @@ class Voter {
             return;
         }
         ceiling.want(ask.base());
-        if (!member.rules().isCovered(ask.base(), ceiling.stored())) {
+        // A base above the stored ceiling could be forgotten, and drawn again
+        if (ask.base() > ceiling.stored()) {
             // The disk takes some milliseconds; without this, requesters would wait until they ask again.
             if (uncovered.size() < MOST_UNCOVERED) {
                 uncovered.add(new Uncovered(from, ask));
@@ -86,7 +87,7 @@ class Voter {
         if (!ask.ticket().owner().equals(from)) {
             return "it asks with a ticket of " + ask.ticket().owner() + ". Please report this as a bug.";
         }
-        if (member.rules().isTooLong(ask.lease().toNanos(), times().longestGrant())) {
+        if (ask.lease().toNanos() > times().longestGrant()) {
             return "it asks for a lease of " + ask.lease() + "; the longest that is granted is "
                     + member.group().longestGrant() + ". Give all members the same coordination.peers.grant.";
         }
@@ -128,7 +129,7 @@ class Voter {
 
     /** First the new incarnation is noted, then what is known is told: what is granted later carries the note. */
     void read(ProcessId from, Read read, Moment now) {
-        member.rules().note(member.known(), from);
+        member.known().learn(from.nodeId(), from.incarnation());
         List<KnownLease> leases = new ArrayList<>();
         if (recovery.isIn()) {
             forEach(record -> {
@@ -248,7 +249,7 @@ class Voter {
     }
 
     private VoterRecord make(Resource resource) {
-        VoterRecord record = member.rules().record(this, resource);
+        VoterRecord record = new VoterRecord(this, resource);
         young.put(resource, record);
         return record;
     }
@@ -256,7 +257,7 @@ class Voter {
     private void swap(Moment now) {
         old.forEach((resource, record) -> {
             if (record.isIdle(now)) {
-                floorOfAll = member.rules().fold(floorOfAll, record.floor());
+                floorOfAll = Math.max(floorOfAll, record.floor());
             } else {
                 young.put(resource, record);
             }

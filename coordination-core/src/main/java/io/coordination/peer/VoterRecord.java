@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The record of a voter for one resource: the lease it has granted, the queue behind it, and the floor of its tokens. A live lease
  * of another process is never replaced; refusing is always safe. The rules are those of {@code docs/peer-leases.md}.
  */
-class VoterRecord {
+final class VoterRecord {
 
     /** Beyond this many processes that wait for one resource at one voter, further ones are turned away. */
     static final int LONGEST_QUEUE = 1_000;
@@ -83,13 +83,16 @@ class VoterRecord {
 
     void free(ProcessId from, Free free, Moment now) {
         expire(now);
-        if (lease != null && frees(lease, from, free)) {
+        if (lease != null
+                && lease.isOf(from)
+                && lease.echo().nanos() < free.stamp().nanos()) {
             lease = null;
             if (free.next() != null) {
                 reserve(free.next(), true, now);
             }
         }
-        boolean left = queue.removeIf(entry -> leaves(entry, from, free));
+        boolean left = queue.removeIf(entry ->
+                entry.owner.equals(from) && entry.stamp.nanos() < free.stamp().nanos());
         if (left && from.nodeId().equals(reservedFor)) {
             reservedFor = null;
         }
@@ -110,7 +113,7 @@ class VoterRecord {
             boolean same = adopted.owner() != null && adopted.owner().equals(known.owner());
             boolean newer = known.echo().nanos() > adopted.echo().nanos();
             lease = new VoterLease(
-                    same ? adopted.owner() : ownerOfDisputed(adopted, known),
+                    same ? adopted.owner() : null,
                     same && newer ? known.echo() : adopted.echo(),
                     same && newer ? known.ticket() : adopted.ticket(),
                     adopted.base(),
@@ -167,30 +170,9 @@ class VoterRecord {
         return stamp.nanos() < current.echo().nanos();
     }
 
-    boolean yields(VoterLease current, Ask ask) {
-        return current.echo().nanos() < ask.stamp().nanos();
-    }
-
-    boolean frees(VoterLease current, ProcessId from, Free free) {
-        return current.isOf(from) && current.echo().nanos() < free.stamp().nanos();
-    }
-
-    boolean leaves(QueueEntry entry, ProcessId from, Free free) {
-        return entry.owner.equals(from) && entry.stamp.nanos() < free.stamp().nanos();
-    }
-
     /** Tokens rise: a base at or below the floor belongs to an earlier tenure. */
     boolean isBehind(long base) {
         return base <= Math.max(floor, voter.floorOfAll());
-    }
-
-    /** The stamp that a pushed grant echoes: one that this voter has received. */
-    Moment echoOfPushed(QueueEntry entry) {
-        return entry.stamp;
-    }
-
-    long exclusion(long leaseNanos) {
-        return voter.times().exclusion(leaseNanos);
     }
 
     /** Whether the owner asks for its present tenure. The base of an adopted lease is not known, so it is checked anew. */
@@ -207,11 +189,6 @@ class VoterRecord {
                 && current.isBaseKnown()
                 && !queue.isEmpty()
                 && queue.get(0).ticket.compareTo(current.ticket()) < 0;
-    }
-
-    @Nullable
-    ProcessId ownerOfDisputed(VoterLease one, KnownLease other) {
-        return null;
     }
 
     void expire(Moment now) {
@@ -246,7 +223,8 @@ class VoterRecord {
             }
             queue.remove(entry);
             reservedFor = null;
-            grant(entry.owner, entry.ticket, echoOfPushed(entry), entry.base, entry.lease, now);
+            // A pushed grant echoes only a stamp that this voter has received
+            grant(entry.owner, entry.ticket, entry.stamp, entry.base, entry.lease, now);
             tellHead();
             return;
         }
@@ -297,7 +275,7 @@ class VoterRecord {
 
     private void askedByOwner(VoterLease current, ProcessId from, Ask ask, Moment now) {
         if (ask.yield()) {
-            if (yields(current, ask)) {
+            if (current.echo().nanos() < ask.stamp().nanos()) {
                 lease = null;
                 enqueue(entryOf(from), from, ask, now);
                 serve(now);
@@ -317,7 +295,7 @@ class VoterRecord {
     }
 
     private void grant(ProcessId to, Ticket ticket, Moment stamp, long base, long leaseNanos, Moment now) {
-        long until = now.nanos() + exclusion(leaseNanos);
+        long until = now.nanos() + voter.times().exclusion(leaseNanos);
         lease = new VoterLease(to, stamp, ticket, base, lease == null ? until : Math.max(lease.until(), until));
         floor = Math.max(floor, base);
         voter.send(to, new Grant(resource, stamp, voter.standing(floor), base, !queue.isEmpty()));

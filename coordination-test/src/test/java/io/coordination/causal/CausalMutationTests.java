@@ -1,10 +1,7 @@
 package io.coordination.causal;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.coordination.causal.CausalMutations.Mutation;
+import io.coordination.Mutation;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -16,15 +13,10 @@ class CausalMutationTests {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
     void aWeakenedRuleIsNoticed(Mutation mutation) {
-        @Nullable String found = null;
-        for (int seed = 0; found == null; seed++) {
-            assertThat(seed).as("walks that found nothing").isLessThan(MOST);
-            found = SimulateMessages.violation(seed, mutation.rules());
-        }
-        assertThat(found).matches(mutation.expected());
+        mutation.assertNoticedWithin(MOST, seed -> new CausalWalk(seed).run(CausalWalk.STEPS));
     }
 
     static Stream<Mutation> mutations() {
-        return CausalMutations.all().filter(mutation -> !mutation.isRare());
+        return CausalMutations.all().filter(mutation -> !mutation.rule().equals(CausalMutations.NOT_CLOSED));
     }
 }

@@ -40,7 +40,6 @@ final class CausalWalk {
     final VirtualTime time = new VirtualTime();
     final HappensBefore history = new HappensBefore();
     final SimulatedLinks links;
-    final CausalRules rules;
     final MessageSettings settings;
     final long slowest;
 
@@ -72,9 +71,8 @@ final class CausalWalk {
     private boolean wereApart;
     private boolean isHealed;
 
-    CausalWalk(long seed, CausalRules rules) {
+    CausalWalk(long seed) {
         this.seed = seed;
-        this.rules = rules;
         this.random = new SplittableRandom(seed);
         double harshness = random.nextDouble();
         this.links = new SimulatedLinks(

@@ -40,7 +40,7 @@ class CausalWalkTests {
         Logger runtime = (Logger) LoggerFactory.getLogger("io.coordination.runtime");
         runtime.addAppender(bugs);
         for (long seed = first; seed < first + seeds; seed++) {
-            CausalWalk walk = new CausalWalk(seed, new CausalRules());
+            CausalWalk walk = new CausalWalk(seed);
             walk.run(CausalWalk.STEPS);
             walk.counts.forEach((what, count) -> counts.merge(what, count, Long::sum));
         }
@@ -59,14 +59,14 @@ class CausalWalkTests {
     @ParameterizedTest
     @ValueSource(longs = {1263, 5435, 7592, 12682})
     void orderHoldsAroundMessagesThatAreGone(long seed) {
-        assertThat(SimulateMessages.violation(seed, new CausalRules())).isNull();
+        assertThat(SimulateMessages.violation(seed)).isNull();
     }
 
     /** A link returns to a process that has joined or stood still meanwhile. */
     @ParameterizedTest
     @ValueSource(longs = {650, 2742, 6138, 9898, 15894})
     void aProcessThatLinksAgainIsWaitedFor(long seed) {
-        assertThat(SimulateMessages.violation(seed, new CausalRules())).isNull();
+        assertThat(SimulateMessages.violation(seed)).isNull();
     }
 
     private static Map<String, Long> perThousand(Map<String, Long> counts, long seeds) {

@@ -2,7 +2,7 @@ package io.coordination.causal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.ProcessId;
+import io.coordination.Mutant;
 import io.coordination.causal.Instances.Instance;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -39,20 +39,15 @@ class CausalWitnessTests {
 
     @Test
     void whoWasAwayGoesOnWhereAnotherOneHasAllThatItHad() {
-        assertThat(storyOfOneThatWasAway(new CausalRules())).contains("own");
-        assertThat(storyOfOneThatWasAway(new CausalRules() {
-                    @Override
-                    boolean isCaughtUp(long delivered, long asked) {
-                        return true;
-                    }
-                }))
+        assertThat(storyOfOneThatWasAway()).contains("own");
+        assertThat(Mutant.of(CutRequests.class, ">= each.getValue()", ">= 0")
+                        .run(CausalWitnessTests::storyOfOneThatWasAway))
                 .doesNotContain("own");
     }
 
     /** Others have no room, and lose their patience early; it keeps what it has published, and they have not. */
-    private static String storyOfOneThatWasAway(CausalRules rules) {
+    private static String storyOfOneThatWasAway() {
         Instances all = new Instances();
-        all.rules = rules;
         all.settings = MessageSettings.defaults().withWindow(4).withPatience(Duration.ofSeconds(10));
         Instance a = all.start("a", new Story().subscriber());
         Instance b = all.start("b", new Story().subscriber());
@@ -81,18 +76,9 @@ class CausalWitnessTests {
 
     @Test
     void whoBeginsIsGivenWhatComesAfterWhatItIsGiven() {
-        assertThat(storyOfOneThatBegins(new CausalRules())).isEqualTo("cause effect ");
-        assertThat(storyOfOneThatBegins(new CausalRules() {
-                    @Override
-                    KnownProcesses processes(ProcessId self) {
-                        return new KnownProcesses(self) {
-                            @Override
-                            boolean allSpeakOfAll() {
-                                return true;
-                            }
-                        };
-                    }
-                }))
+        assertThat(storyOfOneThatBegins()).isEqualTo("cause effect ");
+        assertThat(Mutant.of(KnownProcesses.class, "!speaksOfAll(remote)", "false")
+                        .run(CausalWitnessTests::storyOfOneThatBegins))
                 .isEqualTo("cause ");
     }
 
@@ -100,9 +86,8 @@ class CausalWitnessTests {
      * It begins where {@code d} is, who has heard from {@code v} that it has handled the effect, and nothing of the cause, whose
      * sender has left for good.
      */
-    private static String storyOfOneThatBegins(CausalRules rules) {
+    private static String storyOfOneThatBegins() {
         Instances all = new Instances();
-        all.rules = rules;
         all.links.cut("e", "s");
         Instance d = all.start("d", told(new Story()));
         Instance e = all.start("e", told(new Story()));

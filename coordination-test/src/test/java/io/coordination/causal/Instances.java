@@ -21,7 +21,6 @@ public final class Instances {
 
     public final VirtualTime time = new VirtualTime();
     public final SimulatedLinks links = SimulatedLinks.withoutFaults(time);
-    CausalRules rules = new CausalRules();
     MessageSettings settings = MessageSettings.defaults();
     private final Map<String, Long> incarnations = new HashMap<>();
 
@@ -79,7 +78,6 @@ public final class Instances {
                     .deadLetters(deadLetters::add)
                     .workers(task -> time.at(time.now().nanos(), task))
                     .observer(new News());
-            builder.rules = rules;
             this.synchronizer = more.apply(builder).build();
         }
 

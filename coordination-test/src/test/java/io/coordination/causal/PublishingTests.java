@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coordination.Mutant;
 import io.coordination.causal.Instances.Instance;
 import io.coordination.causal.MessageRefusedException.Reason;
 import java.io.IOException;
@@ -261,20 +262,15 @@ class PublishingTests {
 
     @Test
     void handlersDoNotWaitForEachOther() {
-        assertThat(refusalsOfHandlers(new CausalRules())).isEmpty();
-        assertThat(refusalsOfHandlers(new CausalRules() {
-                    @Override
-                    boolean canRespond(SenderLog own, int bytes, MessageSettings settings) {
-                        return own.known() - own.forgotten() < settings.window();
-                    }
-                }))
+        assertThat(refusalsOfHandlers()).isEmpty();
+        assertThat(Mutant.of(PublishWindow.class, "MessageSettings.RESERVE * (long)", "")
+                        .run(PublishingTests::refusalsOfHandlers))
                 .isNotEmpty();
     }
 
     /** Each of three instances publishes one message for each that it is given, and all are told of these. */
-    private static List<DeadLetter> refusalsOfHandlers(CausalRules rules) {
+    private static List<DeadLetter> refusalsOfHandlers() {
         Instances all = new Instances();
-        all.rules = rules;
         all.settings = MessageSettings.defaults().withWindow(MessageSettings.SMALLEST_WINDOW);
         List<Instance> instances = new ArrayList<>();
         for (String node : List.of("one", "two", "three")) {

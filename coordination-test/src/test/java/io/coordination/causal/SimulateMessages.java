@@ -1,6 +1,6 @@
 package io.coordination.causal;
 
-import io.coordination.causal.CausalMutations.Mutation;
+import io.coordination.Mutation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,14 +18,15 @@ public final class SimulateMessages {
         long seeds = number(given, "--seeds", 10_000);
         long first = number(given, "--seed", 0);
         if (given.contains("--mutations")) {
-            CausalMutations.all().forEach(mutation -> mutation(mutation, first, seeds));
+            CausalMutations.all()
+                    .forEach(mutation -> System.out.println(mutation.mutant().run(() -> row(mutation, first, seeds))));
             return;
         }
         Map<String, Long> counts = new TreeMap<>();
         int failed = 0;
         long begun = System.nanoTime();
         for (long seed = first; seed < first + seeds; seed++) {
-            CausalWalk walk = new CausalWalk(seed, new CausalRules());
+            CausalWalk walk = new CausalWalk(seed);
             try {
                 walk.run(CausalWalk.STEPS);
             } catch (AssertionError violation) {
@@ -45,26 +46,25 @@ public final class SimulateMessages {
     }
 
     /** How many walks it takes to notice, five times. */
-    private static void mutation(Mutation mutation, long first, long seeds) {
+    private static String row(Mutation mutation, long first, long seeds) {
         List<Long> walks = new ArrayList<>();
         List<String> found = new ArrayList<>();
         long begun = first;
         for (long seed = first; seed < first + seeds && walks.size() < 5; seed++) {
-            String violation = violation(seed, mutation.rules());
+            String violation = violation(seed);
             if (violation != null) {
                 walks.add(seed - begun + 1);
                 found.add(violation);
                 begun = seed + 1;
             }
         }
-        System.out.println("| " + mutation + " | " + walks + " |");
-        found.forEach(what -> System.out.println("    " + what));
+        return "| " + mutation + " | " + walks + " |\n    " + String.join("\n    ", found);
     }
 
     /** What a walk finds, in one line; null if that is nothing. */
-    static @Nullable String violation(long seed, CausalRules rules) {
+    static @Nullable String violation(long seed) {
         try {
-            new CausalWalk(seed, rules).run(CausalWalk.STEPS);
+            new CausalWalk(seed).run(CausalWalk.STEPS);
             return null;
         } catch (AssertionError violation) {
             return String.valueOf(violation.getMessage()).lines().findFirst().orElse("");

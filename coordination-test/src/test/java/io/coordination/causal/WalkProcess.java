@@ -65,7 +65,6 @@ final class WalkProcess implements MessageObserver {
                 .farewell(Duration.ZERO)
                 .workers(task -> run(task, pace.nextLong(walk.slowest)))
                 .observer(this);
-        builder.rules = walk.rules;
         this.synchronizer = builder.build();
         this.orders = new WalkReader("orders", this, walk, walk.options.get(0), walk.failing);
         this.prices = new WalkReader("prices", this, walk, walk.options.get(1), walk.failing);

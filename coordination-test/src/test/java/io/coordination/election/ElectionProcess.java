@@ -59,7 +59,6 @@ final class ElectionProcess {
                 .scheduler(time)
                 .callbacks(time::execute)
                 .observer(new Seen());
-        builder.rules = walk.weakness.rules();
         coordinator = builder.build();
         CrossCheck check = new CrossCheck();
         Object unused = coordinator.watch(check);

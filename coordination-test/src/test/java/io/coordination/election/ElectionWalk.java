@@ -54,13 +54,9 @@ final class ElectionWalk {
      *
      * @param unguarded the name of the leases that exclude nobody; empty for none
      */
-    record Weakness(ElectionRules rules, String unguarded, Duration stopWithin) {
+    record Weakness(String unguarded, Duration stopWithin) {
 
-        static final Weakness NONE = of(new ElectionRules());
-
-        static Weakness of(ElectionRules rules) {
-            return new Weakness(rules, "", GroupSettings.defaults().stopWithin());
-        }
+        static final Weakness NONE = new Weakness("", GroupSettings.defaults().stopWithin());
     }
 
     ElectionWalk(long seed, Weakness weakness) {

@@ -24,18 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Walk {
 
-    /** What the walk runs: the rules as shipped, or with one of them weakened. */
-    interface Rules {
-
-        default ResourceLock lock(Resource resource, Tickets tickets, ArrayDeque<Effect> effects) {
-            return new ResourceLock(resource, tickets, effects);
-        }
-
-        default LocalRecord record() {
-            return new LocalRecord();
-        }
-    }
-
     static final class Violation extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
@@ -52,7 +40,6 @@ final class Walk {
     private static final Duration TICK = Duration.ofMillis(25);
 
     private final Random random;
-    private final Rules rules;
     private final List<Member> processes = new ArrayList<>();
     private final List<Runnable> messages = new ArrayList<>();
     private final Set<Grant> seenOver = new HashSet<>();
@@ -65,12 +52,11 @@ final class Walk {
     private int incarnations;
     private boolean healed;
 
-    Walk(long seed, Rules rules, Map<String, Integer> counts, boolean traced) {
+    Walk(long seed, Map<String, Integer> counts, boolean traced) {
         this.random = new Random(seed);
-        this.rules = rules;
         this.counts = counts;
         this.trace = traced ? new StringBuilder() : null;
-        this.record = rules.record();
+        this.record = new LocalRecord();
         for (int i = 0; i < PROCESSES; i++) {
             processes.add(new Member(i));
         }
@@ -234,7 +220,7 @@ final class Walk {
             ProcessId id = new ProcessId("p" + number, incarnations++);
             holder = new Holder(id, "t");
             effects = new ArrayDeque<>();
-            lock = rules.lock(SEAT, new Tickets(id, new HybridClock()), effects);
+            lock = new ResourceLock(SEAT, new Tickets(id, new HybridClock()), effects);
             waiting.clear();
             held = null;
             life++;

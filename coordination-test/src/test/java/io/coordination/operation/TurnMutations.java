@@ -1,393 +1,155 @@
 package io.coordination.operation;
 
-import io.coordination.operation.Undoing.Compensation;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
+import io.coordination.Mutant;
+import io.coordination.Mutation;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The rules of operations, each weakened. */
 final class TurnMutations {
-
-    /**
-     * A rule, weakened.
-     *
-     * @param rule what it becomes
-     * @param expected what the walks find, as a regular expression
-     */
-    record Mutation(String rule, String expected, TurnWalk.Machines machines) {
-        @Override
-        public String toString() {
-            return rule;
-        }
-    }
 
     private TurnMutations() {}
 
     static Stream<Mutation> all() {
         return Stream.of(
-                // Who is next
-                numbers(
+                new Mutation(
                         "one more runs than there are slots",
                         "more run than there are slots.*|the slot for critical.*",
-                        rules -> with(rules, rules.concurrency() + 1, rules.capacity(), rules.agingNanos())),
-                turns(
+                        Mutant.of(Turns.class, "slots < rules.concurrency()", "$0 + 1")
+                                .and(Turns.class, "slotsOfAll < rules.slotsForAll()", "$0 + 1")),
+                new Mutation(
                         "any operation takes the slot for critical ones",
                         "the slot for critical.*",
-                        rules -> new Turns(rules) {
-                            @Override
-                            boolean hasSlotFor(Turn turn) {
-                                return slotsTaken() < rules.concurrency();
-                            }
-                        }),
-                numbers(
+                        Mutant.of(Turns.class, "slotsOfAll < rules.slotsForAll()", "true")),
+                new Mutation(
                         "the queue takes one more",
                         "more wait than there are places.*|a place for critical.*",
-                        rules -> with(rules, rules.concurrency(), rules.capacity() + 1, rules.agingNanos())),
-                numbers(
+                        Mutant.of(QueueSpace.class, "places < most", "places <= most")),
+                new Mutation(
                         "no place is kept for critical operations",
                         "a place for critical.*",
-                        rules -> new TurnRules(
-                                rules.executor(),
-                                rules.concurrency(),
-                                rules.capacity(),
-                                0,
-                                rules.evicts(),
-                                rules.agingNanos(),
-                                rules.remembered(),
-                                rules.rememberNanos())),
-                numbers(
+                        Mutant.of(QueueSpace.class, "book.rules.reservedForCritical()", "0")),
+                new Mutation(
                         "a level of priority is worth twice the time",
                         ".* came before .*",
-                        rules -> with(rules, rules.concurrency(), rules.capacity(), rules.agingNanos() * 2)),
-                space(
+                        Mutant.of(TurnRules.class, ") * agingNanos", "$0 * 2")),
+                new Mutation(
                         "one of the same priority makes room",
                         ".*came to its end|.*had no less urgent.*|.*was evicted.*",
-                        book -> new QueueSpace(book, new Dependents(book)) {
-                            @Override
-                            @Nullable
-                            Turn victim(Turn turn, Set<Turn> spared) {
-                                for (Turn victim : book.evictable) {
-                                    if (!spared.contains(victim)) {
-                                        return victim;
-                                    }
-                                }
-                                return null;
-                            }
-                        }),
-                space(
+                        Mutant.of(QueueSpace.class, "victim.priority.compareTo(turn.priority) <= 0", "false")),
+                new Mutation(
                         "one makes room for what depends on it",
                         ".*was evicted by one that needs it",
-                        book -> new QueueSpace(book, new Dependents(book)) {
-                            @Override
-                            Set<Turn> prerequisitesOf(List<? extends Turn> turns) {
-                                return new HashSet<>();
-                            }
-                        }),
-                turns(
+                        Mutant.of(QueueSpace.class, "prerequisitesOf(turns)", "new HashSet<>()")),
+                new Mutation(
                         "a free slot is given to one only",
                         "a slot is free.*|.*never came to its end",
-                        rules -> new Turns(rules) {
-                            private int asked;
-
-                            @Override
-                            @Nullable
-                            Turn grantNext() {
-                                return ++asked % 7 == 0 ? null : super.grantNext();
-                            }
-                        }),
-                turns(
+                        Mutant.of(Lifecycle.class, "begin(next, Alarm.NEVER, now, out);", "$0 break;")),
+                new Mutation(
                         "a key is not given back",
                         "k. is left taken.*|.*never came to its end",
-                        rules -> new Turns(rules) {
-                            @Override
-                            void releaseKeys(Turn turn) {}
-                        }),
-                turns(
+                        Mutant.of(Turns.class, "releaseKeys(turn);", "")),
+                new Mutation(
                         "a slot is not given back",
                         "a slot is free.*|.*never came to its end|a slot is left.*",
-                        rules -> new Turns(rules) {
-                            @Override
-                            void releaseSlot(Turn turn) {}
-                        }),
-                turns(
+                        Mutant.of(Turns.class, "if (turn.hasSlot)", "if (false)")),
+                new Mutation(
                         "the slot is free when the caller has been told",
                         "more run than there are slots|the slot for critical.*",
-                        rules -> new Turns(rules) {
-                            @Override
-                            void failed(Turn turn, Ending how) {
-                                super.failed(turn, how);
-                                releaseSlot(turn);
-                            }
-                        }),
-                turns(
+                        Mutant.of(Turns.class, "dependents.failed(turn, how);", "$0 releaseSlot(turn);")),
+                new Mutation(
                         "the key is free when the caller has been told",
                         "two at a time have the key.*",
-                        rules -> new Turns(rules) {
-                            @Override
-                            void failed(Turn turn, Ending how) {
-                                super.failed(turn, how);
-                                releaseKeys(turn);
-                            }
-                        }),
-                turns(
+                        Mutant.of(Turns.class, "dependents.failed(turn, how);", "$0 releaseKeys(turn);")),
+                new Mutation(
                         "the key is free while the transaction of the caller is open",
                         "two at a time have the key.*",
-                        rules -> new Turns(rules) {
-                            @Override
-                            void awaitTransaction(Turn turn, Ending how) {
-                                super.awaitTransaction(turn, how);
-                                releaseKeys(turn);
-                            }
-                        }),
-                turns(
+                        Mutant.of(Turns.class, "turn.awaitsTransaction = true;", "$0 releaseKeys(turn);")),
+                new Mutation(
                         "a nested operation takes a key that another turn has",
                         "two at a time have the key.*",
-                        rules -> new Turns(rules) {
-                            @Override
-                            @Nullable
-                            Wait takeKey(String key, Turn outer) {
-                                Wait wait = super.takeKey(key, outer);
-                                return wait instanceof Wait.OnKey ? null : wait;
-                            }
-                        }),
-                turns(
+                        Mutant.of(Turns.class, "new Wait.OnKey(key)", "null")),
+                new Mutation(
                         "a key of the outermost operation is for all within at the same time",
                         "two at a time have the key.*",
-                        rules -> new Turns(rules) {
-                            @Override
-                            @Nullable
-                            Wait takeKey(String key, Turn outer) {
-                                Wait wait = super.takeKey(key, outer);
-                                return wait instanceof Wait.OnTurn ? null : wait;
-                            }
-                        }),
-                // What comes first
-                turns(
+                        Mutant.of(Turns.class, "outer.besideWith(key)", "null")),
+                new Mutation(
                         "unknown dependencies and circles are taken",
                         "an unknown dependency was taken|a cycle was taken",
-                        rules -> new Turns(rules) {
-                            @Override
-                            Admission.@Nullable Refused objectionToDependencies(
-                                    Turn turn, Map<String, Turn> batch, @Nullable Turn within, long now) {
-                                return null;
-                            }
-                        }),
-                followers(
+                        Mutant.of(Turns.class, "String id = dependency.id();", "$0 if (true) return null;")),
+                new Mutation(
                         "whoever waits is skipped, whatever it needs",
                         ".*needs nobody's success",
-                        book -> new Dependents(book) {
-                            @Override
-                            void satisfy(Turn turn) {
-                                if (turn.operation.dependencies().size() == 1) {
-                                    super.satisfy(turn);
-                                } else if (turn.state == Turn.State.WAITING) {
-                                    super.satisfy(turn);
-                                }
-                            }
-
-                            @Override
-                            void failed(Turn turn, Ending how) {
-                                turn.failed = true;
-                                turn.takeDependents()
-                                        .forEach(edge -> skip(new Skipped(edge.waiting(), null, turn.id, how)));
-                            }
-                        }),
-                followers(
+                        Mutant.of(
+                                Dependents.class,
+                                "kept.removeIf(",
+                                "for (Turn.Edge each : edges) skip(each, turn, how); $0")),
+                new Mutation(
                         "only those that wait for the failed one itself are skipped",
                         ".* waits for .*",
-                        book -> new Dependents(book) {
-                            @Override
-                            void skip(Skipped start) {
-                                if (start.turn().state == Turn.State.WAITING) {
-                                    start.turn().takeDependents();
-                                    book.drop(
-                                            start.turn(),
-                                            new Ending(
-                                                    OperationOutcome.SKIPPED,
-                                                    start.exception(),
-                                                    start.how().at()));
-                                }
-                            }
-                        }),
-                followers(
+                        Mutant.of(
+                                Dependents.class,
+                                "left.add(new Skipped(edge.waiting(), next, next.cause(), next.how()));",
+                                "")),
+                new Mutation(
                         "a dependency is enough",
                         ".* began before .*|.* began although .*",
-                        book -> new Dependents(book) {
-                            @Override
-                            void satisfy(Turn turn) {
-                                turn.missing = Math.min(turn.missing, 1);
-                                super.satisfy(turn);
-                            }
-                        }),
-                turns(
+                        Mutant.of(Dependents.class, "--turn.missing == 0", "true")),
+                new Mutation(
                         "what ran within an operation counts before that one has ended",
                         ".* began before .*|.*did not succeed",
-                        rules -> new Turns(rules) {
-                            @Override
-                            void over(Turn turn, Ending how) {
-                                Turn outer = turn.outer;
-                                if (outer != null && how.isSuccess()) {
-                                    turn.outer = null;
-                                    super.over(turn, how);
-                                    turn.outer = outer;
-                                } else {
-                                    super.over(turn, how);
-                                }
-                            }
-                        }),
-                turns("a wait for itself is waited", ".*never came to its end", rules -> new Turns(rules) {
-                    @Override
-                    Unblocking unblock(Turn blocked, Wait wait) {
-                        Unblocking unblocking = super.unblock(blocked, wait);
-                        return unblocking instanceof Unblocking.Deadlock ? new Unblocking.Await() : unblocking;
-                    }
-                }),
-                turns("no turn is lent", ".*never came to its end", rules -> new Turns(rules) {
-                    @Override
-                    Unblocking unblock(Turn blocked, Wait wait) {
-                        Unblocking unblocking = super.unblock(blocked, wait);
-                        return unblocking instanceof Unblocking.Lend ? new Unblocking.Await() : unblocking;
-                    }
-                }),
-                // What becomes of it
-                run(
+                        Mutant.of(Turns.class, "turn.leave(); if (isAdopted(turn, how))", "turn.leave(); if (false)")),
+                new Mutation(
+                        "a wait for itself is waited",
+                        ".*never came to its end",
+                        Mutant.of(WaitGraph.class, "new Unblocking.Deadlock(path())", "new Unblocking.Await()")),
+                new Mutation(
+                        "no turn is lent",
+                        ".*never came to its end",
+                        Mutant.of(WaitGraph.class, "new Unblocking.Lend(lendTo)", "new Unblocking.Await()")),
+                new Mutation(
                         "what has run within is undone first to last",
                         ".*is undone out of order",
-                        operation -> new Run(operation) {
-                            @Override
-                            void nestedEnds(List<Compensation> toUndo) {
-                                List<Compensation> reversed = new ArrayList<>(toUndo);
-                                Collections.reverse(reversed);
-                                super.nestedEnds(reversed);
-                            }
-                        }),
-                run("what runs within is not waited for", ".+", operation -> new Run(operation) {
-                    @Override
-                    void nestedBegins() {
-                        super.nestedEnds(List.of());
-                        super.nestedBegins();
-                    }
-                }),
-                run("a late success is told after all", ".*was told .*, then .*", operation -> new Run(operation) {
-                    @Override
-                    @Nullable
-                    OperationOutcome outcome() {
-                        return body == BodyOutcome.SUCCEEDED ? OperationOutcome.SUCCEEDED : super.outcome();
-                    }
-                }),
-                run(
+                        Mutant.of(
+                                Run.class,
+                                "toUndo.forEach(",
+                                "java.util.Collections.reverse(toUndo = new ArrayList<>(toUndo)); $0")),
+                new Mutation("what runs within is not waited for", ".+", Mutant.of(Run.class, "nested > 0", "false")),
+                new Mutation(
+                        "a late success is told after all",
+                        ".*was told .*, then .*",
+                        Mutant.of(
+                                Run.class,
+                                "return outcome;",
+                                "return body == BodyOutcome.SUCCEEDED ? OperationOutcome.SUCCEEDED : outcome;")),
+                new Mutation(
                         "it is tried again although the caller has been told",
                         "a body begins after its caller was told.*",
-                        operation -> new Run(operation) {
-                            @Override
-                            Step bodyLeft(
-                                    int of,
-                                    boolean reached,
-                                    @Nullable Object value,
-                                    @Nullable Throwable why,
-                                    long now) {
-                                Step step = super.bodyLeft(of, reached, value, why, now);
-                                return step instanceof Step.Undo
-                                                && outcome() != null
-                                                && of <= operation.options.retries()
-                                        ? new Step.Attempt(of + 1)
-                                        : step;
-                            }
-                        }),
-                run("what failed is not undone", ".*was not undone", operation -> new Run(operation) {
-                    @Override
-                    void add(Compensation compensation) {}
-                }),
-                run(
+                        Mutant.of(
+                                Run.class,
+                                "Throwable thrown = bodyFailure;",
+                                "$0 if (outcome != null && attempt <= options.retries()) return nextAttempt();")),
+                new Mutation(
+                        "what failed is not undone",
+                        ".*was not undone",
+                        Mutant.of(Run.class, "void add(Compensation compensation) {", "$0 if (true) return;")),
+                new Mutation(
                         "it is undone in the transaction of its caller",
                         "a rollback runs in the transaction.*",
-                        operation -> new Run(operation) {
-                            @Override
-                            void joinTransaction(boolean underLease) {}
-                        }),
-                run(
+                        Mutant.of(Run.class, "isInTransaction = true;", "")),
+                new Mutation(
                         "what a rollback of the transaction has undone counts",
                         ".*was not undone",
-                        operation -> new Run(operation) {
-                            @Override
-                            void lose(Throwable why) {}
-                        }),
-                run("it is told as often as it is asked", ".*was told twice", operation -> new Run(operation) {
-                    @Override
-                    boolean tell() {
-                        super.tell();
-                        return true;
-                    }
-                }),
-                run(
+                        Mutant.of(Run.class, "loss = why;", "")),
+                new Mutation(
+                        "it is told as often as it is asked",
+                        ".*was told twice",
+                        Mutant.of(Run.class, "first = !isTold", "first = true")),
+                new Mutation(
                         "a rollback begins while the body is inside",
                         "a rollback runs while.*",
-                        operation -> new Run(operation) {
-                            @Override
-                            List<Due> tick(long now) {
-                                List<Due> due = super.tick(now);
-                                if (due.contains(Due.STOP_BODY)) {
-                                    operation.early = super.bodyLeft(
-                                            attempt, true, null, new IllegalStateException("early"), now);
-                                }
-                                return due;
-                            }
-                        }));
-    }
-
-    private static TurnRules with(TurnRules rules, int concurrency, int capacity, long aging) {
-        return new TurnRules(
-                rules.executor(),
-                concurrency,
-                capacity,
-                rules.reservedForCritical(),
-                rules.evicts(),
-                aging,
-                rules.remembered(),
-                rules.rememberNanos());
-    }
-
-    private static Mutation numbers(String rule, String expected, UnaryOperator<TurnRules> change) {
-        return turns(rule, expected, rules -> new Turns(change.apply(rules)));
-    }
-
-    private static Mutation turns(String rule, String expected, Function<TurnRules, Turns> turns) {
-        return new Mutation(rule, expected, new TurnWalk.Machines() {
-            @Override
-            public Turns turns(TurnRules rules) {
-                return turns.apply(rules);
-            }
-        });
-    }
-
-    private static Mutation followers(String rule, String expected, Function<TurnBook, Dependents> followers) {
-        return turns(rule, expected, rules -> {
-            TurnBook book = new TurnBook(rules);
-            Dependents weakened = followers.apply(book);
-            return new Turns(book, weakened, new QueueSpace(book, weakened));
-        });
-    }
-
-    private static Mutation space(String rule, String expected, Function<TurnBook, QueueSpace> space) {
-        return turns(rule, expected, rules -> {
-            TurnBook book = new TurnBook(rules);
-            return new Turns(book, new Dependents(book), space.apply(book));
-        });
-    }
-
-    private static Mutation run(String rule, String expected, Function<WalkOperation, Run> run) {
-        return new Mutation(rule, expected, new TurnWalk.Machines() {
-            @Override
-            public Run run(WalkOperation operation) {
-                return run.apply(operation);
-            }
-        });
+                        Mutant.of(
+                                Run.class,
+                                "return List.of(Due.TELL, Due.STOP_BODY);",
+                                "((WalkOperation) turn).early = bodyLeft(attempt, true, null, new IllegalStateException(), now); $0")));
     }
 }

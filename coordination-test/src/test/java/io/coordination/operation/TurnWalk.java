@@ -24,18 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class TurnWalk implements Effects {
 
-    /** The machines, or what was weakened in them. */
-    interface Machines {
-
-        default Turns turns(TurnRules rules) {
-            return new Turns(rules);
-        }
-
-        default Run run(WalkOperation operation) {
-            return new Run(operation);
-        }
-    }
-
     private record Event(long at, long number, Runnable what) {}
 
     private static final long MILLI = 1_000_000;
@@ -65,7 +53,7 @@ final class TurnWalk implements Effects {
     private boolean healed;
     private List<WalkOperation> givenNow = List.of();
 
-    TurnWalk(long seed, Machines machines, Map<String, Integer> counts, boolean traced) {
+    TurnWalk(long seed, Map<String, Integer> counts, boolean traced) {
         this.random = new Random(seed * 0x9E3779B97F4A7C15L + 1);
         this.counts = counts;
         this.trace = traced ? new StringBuilder() : null;
@@ -80,13 +68,8 @@ final class TurnWalk implements Effects {
                 random.nextInt(4) == 0 ? 0 : 30 * MILLI,
                 20 + random.nextInt(200),
                 2_000 * MILLI);
-        this.turns = machines.turns(rules);
-        this.lifecycle = new Lifecycle(turns, Duration.ofDays(1)) {
-            @Override
-            Run newRun(Turn turn) {
-                return machines.run((WalkOperation) turn);
-            }
-        };
+        this.turns = new Turns(rules);
+        this.lifecycle = new Lifecycle(turns, Duration.ofDays(1));
         this.givesUp = random.nextInt(4) == 0;
         this.invariants = new WalkInvariants(this);
     }

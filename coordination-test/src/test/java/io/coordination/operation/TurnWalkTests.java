@@ -19,7 +19,7 @@ class TurnWalkTests {
         Map<String, Integer> counts = new TreeMap<>();
         for (long seed = one == null ? 0 : one; seed < (one == null ? SEEDS : one + 1); seed++) {
             try {
-                new TurnWalk(seed, new TurnWalk.Machines() {}, counts, false).run();
+                new TurnWalk(seed, counts, false).run();
             } catch (RuntimeException violation) {
                 fail(
                         "seed " + seed + ": " + violation + "\nReproduce with -Dwalk.seed=" + seed + "\n" + trace(seed),
@@ -56,7 +56,7 @@ class TurnWalkTests {
     }
 
     private static String trace(long seed) {
-        TurnWalk walk = new TurnWalk(seed, new TurnWalk.Machines() {}, new TreeMap<>(), true);
+        TurnWalk walk = new TurnWalk(seed, new TreeMap<>(), true);
         try {
             walk.run();
         } catch (RuntimeException violation) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A fingerprint of everything that a machine of the protocol remembers: the values of all its fields, and of what they refer
- * to, those of weakened rules included. Two states with the same fingerprint are taken for the same.
+ * to. Two states with the same fingerprint are taken for the same.
  */
 final class Digest {
 
@@ -186,7 +186,7 @@ final class Digest {
 
     private static boolean isLeftOut(Field field) {
         Class<?> type = field.getType();
-        boolean isSetting = type == PeerGroup.class || type == PeerTimes.class || Rules.class.isAssignableFrom(type);
+        boolean isSetting = type == PeerGroup.class || type == PeerTimes.class;
         // Timers follow from the records and claims, and number their changes.
         return isSetting || type == Timers.class || type == Outbox.class || IDLE.contains(name(field));
     }

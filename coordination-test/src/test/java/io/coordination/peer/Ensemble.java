@@ -46,19 +46,18 @@ final class Ensemble {
     private final List<int[]> messages = new ArrayList<>();
     private final boolean reads;
 
-    Ensemble(ExploreBounds bounds, Rules rules) {
+    Ensemble(ExploreBounds bounds) {
         this.bounds = bounds;
         this.envelopes = new Envelopes(bounds.group().fingerprint());
         this.reads = bounds.way() != Recovery.Way.WAIT && bounds.crashes() > 0;
         for (int i = 0; i < REQUESTERS; i++) {
-            requesters[i] = new LocalStates(ExploreBounds.REQUESTERS.get(i), bounds, rules, envelopes);
+            requesters[i] = new LocalStates(ExploreBounds.REQUESTERS.get(i), bounds, envelopes);
         }
-        first = new LocalStates(ExploreBounds.VOTERS.get(0), bounds, rules, envelopes);
+        first = new LocalStates(ExploreBounds.VOTERS.get(0), bounds, envelopes);
         // Voters that do the same share what is known of them, under the name of one.
         voters[0] = new VoterSets(first, !reads);
         voters[1] = reads
-                ? new VoterSets(
-                        new LocalStates(ExploreBounds.VOTERS.get(1), bounds.withCrashes(0), rules, envelopes), false)
+                ? new VoterSets(new LocalStates(ExploreBounds.VOTERS.get(1), bounds.withCrashes(0), envelopes), false)
                 : voters[0];
         voters[2] = voters[1];
         for (int i = 0; i < COUNT; i++) {

@@ -20,19 +20,16 @@ final class ExploreMain {
         List<Future<Boolean>> asShipped = new ArrayList<>();
         for (ExploreBounds bounds : ExploreSettings.large()) {
             asShipped.add(threads.submit(() -> {
-                Explored seen = report("as shipped", bounds, new Rules());
+                Explored seen = report("as shipped", bounds);
                 return seen.complete() && seen.violation() == null;
             }));
         }
         boolean fine = areFine(asShipped);
         System.out.printf("all of these: %,.0f s%n", (System.nanoTime() - begun) / 1e9);
-        List<Future<Boolean>> weakened = new ArrayList<>();
+        // One after another, as a mutant holds for all threads
         Stream.concat(ExploreSettings.weakened().stream(), ExploreSettings.rarer().stream())
-                .forEach(one -> weakened.add(threads.submit(() -> {
-                    report(one.toString(), one.bounds(), one.mutation().rules());
-                    return true;
-                })));
-        return areFine(weakened) && fine;
+                .forEach(one -> one.mutation().mutant().run(() -> report(one.toString(), one.bounds())));
+        return fine;
     }
 
     private static boolean areFine(List<Future<Boolean>> all) throws InterruptedException {
@@ -47,16 +44,16 @@ final class ExploreMain {
         return fine;
     }
 
-    private static Explored report(String rules, ExploreBounds bounds, Rules with) {
+    private static Explored report(String name, ExploreBounds bounds) {
         long begun = System.nanoTime();
         long worked = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-        Explored seen = new Explorer(bounds, with, Reduction.ALL).run();
+        Explored seen = new Explorer(bounds, Reduction.ALL).run();
         double seconds = (System.nanoTime() - begun) / 1e9;
         double busy = (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - worked) / 1e9;
         StringBuilder text = new StringBuilder();
         text.append(String.format(
                 "%s: %s%n    %s after %,d rows, %,.1f s (on a processor %,.1f s), %,d ways from one to another%n",
-                rules,
+                name,
                 bounds.inWords(),
                 seen.violation() == null ? "nothing found, nothing left," : seen.violation(),
                 seen.rows(),

@@ -56,10 +56,6 @@ final class ExploreSettings {
     }
 
     private static Weakened weakened(String rule, ExploreBounds bounds) {
-        Mutation mutation = Mutations.all()
-                .filter(one -> one.rule().equals(rule))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(rule));
-        return new Weakened(mutation, bounds);
+        return new Weakened(Mutations.named(rule), bounds);
     }
 }

@@ -42,7 +42,7 @@ class ExploreTests {
     @ParameterizedTest(name = "{0}")
     @MethodSource("weakened")
     void aWeakenedRuleIsFound(Weakened weakened) {
-        Explored seen = new Explorer(weakened.bounds(), weakened.mutation().rules(), Reduction.ALL).run();
+        Explored seen = weakened.mutation().mutant().run(() -> new Explorer(weakened.bounds(), Reduction.ALL).run());
         assertThat(seen.violation()).isNotNull().matches(weakened.mutation().expected());
         assertThat(seen.path()).anyMatch(step -> step.contains("Grant"));
     }
@@ -54,7 +54,7 @@ class ExploreTests {
     /** Who can hold what when, after which token; and in which states the two requesters can be together. */
     @Test
     void setsOfStatesHaveWhatGoingThroughAllOfThemHas() {
-        PlainExplorer plain = new PlainExplorer(NO_TIME, new Rules());
+        PlainExplorer plain = new PlainExplorer(NO_TIME);
         plain.run();
         Explored seen = explored(NO_TIME, Reduction.NONE);
         assertThat(seen.pairs()).isEqualTo(plain.pairs());
@@ -74,7 +74,7 @@ class ExploreTests {
     }
 
     private static Explored explored(ExploreBounds bounds, Reduction reduction) {
-        Explorer explorer = new Explorer(bounds, new Rules(), reduction);
+        Explorer explorer = new Explorer(bounds, reduction);
         Explored seen = explorer.run();
         assertThat(seen.violation()).as(() -> String.join("\n", seen.path())).isNull();
         assertThat(seen.complete()).isTrue();

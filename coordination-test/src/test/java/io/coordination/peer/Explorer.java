@@ -66,9 +66,9 @@ final class Explorer {
     private long ended;
     private @Nullable String violation;
 
-    Explorer(ExploreBounds bounds, Rules rules, Reduction reduction) {
+    Explorer(ExploreBounds bounds, Reduction reduction) {
         this.bounds = bounds;
-        this.all = new Ensemble(bounds, rules);
+        this.all = new Ensemble(bounds);
         this.reduction = reduction;
         this.deeds = new Deeds(all, reduction == Reduction.NONE);
     }

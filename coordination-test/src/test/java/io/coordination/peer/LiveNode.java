@@ -18,7 +18,6 @@ final class LiveNode {
     private final String name;
     private final boolean votes;
     private final ExploreBounds bounds;
-    private final Rules rules;
     private final Envelopes envelopes;
     private final PeerGroup group;
     private final PeerTimes times;
@@ -31,11 +30,10 @@ final class LiveNode {
     private int said;
     private int crashes;
 
-    LiveNode(String name, ExploreBounds bounds, Rules rules, Envelopes envelopes) {
+    LiveNode(String name, ExploreBounds bounds, Envelopes envelopes) {
         this.name = name;
         this.votes = ExploreBounds.VOTERS.contains(name);
         this.bounds = bounds;
-        this.rules = rules;
         this.envelopes = envelopes;
         this.group = bounds.group();
         this.times = bounds.times();
@@ -51,7 +49,6 @@ final class LiveNode {
                 self,
                 group,
                 times,
-                rules,
                 (to, run, message) -> sent.add(
                         new Envelope(self, to, run, envelopes.fingerprint(), Envelopes.withoutAsides(message))));
         return new PeerNode(member, clock, way, Ceiling.none(), resource -> hinted = true, ExploreBounds.at(tick));

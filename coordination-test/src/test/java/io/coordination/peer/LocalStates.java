@@ -56,7 +56,6 @@ final class LocalStates {
 
     private final String name;
     private final ExploreBounds bounds;
-    private final Rules rules;
     private final Envelopes envelopes;
     private final Map<Digest.Value, Integer> numbers = new HashMap<>();
     private final List<Known> known = new ArrayList<>();
@@ -71,10 +70,9 @@ final class LocalStates {
     private @Nullable LiveNode latest;
     private int latestState;
 
-    LocalStates(String name, ExploreBounds bounds, Rules rules, Envelopes envelopes) {
+    LocalStates(String name, ExploreBounds bounds, Envelopes envelopes) {
         this.name = name;
         this.bounds = bounds;
-        this.rules = rules;
         this.envelopes = envelopes;
         number(fresh(), -1, TICK, 0);
     }
@@ -222,7 +220,7 @@ final class LocalStates {
     }
 
     private LiveNode fresh() {
-        return new LiveNode(name, bounds, rules, envelopes);
+        return new LiveNode(name, bounds, envelopes);
     }
 
     private int number(LiveNode live, int before, int event, int tick) {

@@ -1,5 +1,7 @@
 package io.coordination.peer;
 
+import io.coordination.Mutant;
+
 /**
  * A rule of the protocol, weakened.
  *
@@ -8,13 +10,9 @@ package io.coordination.peer;
  * @param isRare whether it takes more than some hundred walks; then {@code scripts/simulate --mutations} looks, and a witness
  *     shows it in the build
  * @param setting where to look
- * @param rules the rules without it
+ * @param mutant the code without it
  */
-record Mutation(String rule, String expected, boolean isRare, PeerWalkSetting setting, Rules rules) {
-
-    Mutation rare() {
-        return new Mutation(rule, expected, true, setting, rules);
-    }
+record Mutation(String rule, String expected, boolean isRare, PeerWalkSetting setting, Mutant mutant) {
 
     /** Only a healed phase shows what keeps others from being served; what breaks safety needs none. */
     int healsOneIn() {

@@ -1,23 +1,8 @@
 package io.coordination.peer;
 
-import io.coordination.ProcessId;
-import io.coordination.lock.LeaseRequest;
-import io.coordination.lock.RenewAnswer;
-import io.coordination.lock.Resource;
-import io.coordination.peer.PeerMessage.Ask;
-import io.coordination.peer.PeerMessage.Free;
-import io.coordination.peer.PeerMessage.Grant;
-import io.coordination.peer.PeerMessage.KnownLease;
-import io.coordination.peer.PeerMessage.Wanted;
+import io.coordination.Mutant;
 import io.coordination.peer.PeerWalkSetting.Also;
-import io.coordination.time.Moment;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.BiFunction;
-import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Every rule of the protocol, weakened one at a time, with what that breaks. */
 final class Mutations {
@@ -35,548 +20,303 @@ final class Mutations {
             WAITING.with(Also.DATA_DIRECTORIES).withStrayTicks(20);
     private static final PeerWalkSetting SET_BACK = READING.with(Also.SNAPSHOTS);
 
-    /** Those that a few hundred walks do not find. */
-    private static final Set<String> RARE = Set.of(
-            "V9 owners are not told",
-            "V11 any length is granted",
-            "V12 floors are forgotten with their records",
-            "V13 bases above what is stored are granted",
-            "R1 bases are mixed",
-            "I3 groups that differ talk to each other",
-            "C1 two voters at once",
-            "C2 a changed list is read from",
-            "C3 the next change begins too soon",
-            "S1 a voter votes at once",
-            "S5 a tick less of quarantine",
-            "S7 the floor is not the wall clock",
-            "S7 less than the difference of clocks",
-            "S3 one answer less",
-            "S3 answers are not checked against each other",
-            "S4 incarnations are not adopted",
-            "S4 leases are not adopted",
-            "S4 floors are not adopted",
-            "S4 the base of an adopted lease is trusted",
-            "S4 one of two differing owners is adopted",
-            "GRANT without the incarnations it knows",
-            "S2 the incarnation of the reader is not noted",
-            "S2 recovering voters answer like others",
-            "S6 with workers that may hold",
-            "S6 a majority instead of all",
-            "S6 the vector is not compared",
-            "S6 without the wait for clocks",
-            "R10 a process asks while its own voter recovers");
-
     private Mutations() {}
 
     static Stream<Mutation> all() {
-        return Stream.of(ofVoters(), ofRequesters(), ofRestarts())
-                .flatMap(some -> some)
-                .map(mutation -> RARE.contains(mutation.rule()) ? mutation.rare() : mutation);
-    }
-
-    private static Stream<Mutation> ofVoters() {
         return Stream.of(
-                voter("V1 the voter prefers the earlier ticket", EITHER, (voter, seat) -> new VoterRecord(voter, seat) {
-                    @Override
-                    void ask(ProcessId from, Ask ask, Moment now) {
-                        if (lease != null && lease.ticket().compareTo(ask.ticket()) > 0) {
-                            lease = null;
-                        }
-                        super.ask(from, ask, now);
-                    }
-                }),
-                voter("V2 excludes for a tick less", EITHER, (voter, seat) -> new VoterRecord(voter, seat) {
-                    @Override
-                    long exclusion(long leaseNanos) {
-                        return super.exclusion(leaseNanos) - PeerWalk.TICK;
-                    }
-                }),
-                voter("V3 a pushed grant echoes a newer stamp", EITHER, (voter, seat) -> new VoterRecord(voter, seat) {
-                    @Override
-                    Moment echoOfPushed(QueueEntry entry) {
-                        return new Moment(
-                                entry.stamp.nanos() + PeerWalk.TICK, entry.stamp.micros() + PeerWalk.TICK / 1_000);
-                    }
-                }),
-                voter("V4 a FREE matches the owner only", EITHER, (voter, seat) -> new VoterRecord(voter, seat) {
-                    @Override
-                    boolean frees(VoterLease current, ProcessId from, Free free) {
-                        return current.isOf(from);
-                    }
-                }),
-                voter("V4 a yield matches the owner only", EITHER, (voter, seat) -> new VoterRecord(voter, seat) {
-                    @Override
-                    boolean yields(VoterLease current, Ask ask) {
-                        return true;
-                    }
-                }),
-                voter("V4 an older ASK lowers the echo", EITHER, (voter, seat) -> new VoterRecord(voter, seat) {
-                    @Override
-                    boolean isOld(VoterLease current, Moment stamp) {
-                        return false;
-                    }
-                }),
-                voter("V5 no floor", TOKEN, (voter, seat) -> new VoterRecord(voter, seat) {
-                    @Override
-                    boolean isBehind(long base) {
-                        return false;
-                    }
-                }),
-                voter("V6 an owner keeps what it gave back", "", (voter, seat) -> new VoterRecord(voter, seat) {
-                            @Override
-                            boolean endsOwnTenure(VoterLease current, Ask ask) {
-                                return false;
-                            }
-                        })
-                        .rare(),
-                voter("V7 nothing is pushed", STUCK, (voter, seat) -> new VoterRecord(voter, seat) {
-                    @Override
-                    void serve(Moment now) {
-                        if (waiting() == 1) {
-                            super.serve(now);
-                        }
-                    }
-                }),
-                voter("V8 those behind are not told", STUCK, (voter, seat) -> new VoterRecord(voter, seat) {
-                    @Override
-                    void tellStale(QueueEntry entry) {}
-                }),
-                voter("V9 owners are not told", STUCK, (voter, seat) -> new VoterRecord(voter, seat) {
-                    @Override
-                    void tellOwner(ProcessId asker, Ask ask) {}
-                }),
-                voter("V10 a named successor is passed over", "", (voter, seat) -> new VoterRecord(voter, seat) {
-                            @Override
-                            void free(ProcessId from, Free free, Moment now) {
-                                super.free(from, new Free(free.resource(), free.stamp(), null), now);
-                            }
-                        })
-                        .rare(),
-                new Mutation("V11 any length is granted", EITHER, false, WAITING.withOverlongTicks(2), new Rules() {
-                    @Override
-                    boolean isTooLong(long lease, long longest) {
-                        return false;
-                    }
-                }),
-                new Mutation("V12 floors are forgotten with their records", TOKEN, false, WAITING, new Rules() {
-                    @Override
-                    long fold(long floorOfAll, long floor) {
-                        return floorOfAll;
-                    }
-                }),
-                new Mutation("V13 bases above what is stored are granted", TOKEN, false, APART, new Rules() {
-                    @Override
-                    boolean isCovered(long base, long stored) {
-                        return true;
-                    }
-                }));
-    }
-
-    private static Stream<Mutation> ofRequesters() {
-        return Stream.of(
-                requester("R1 one voter less", EITHER, (requester, request, now) -> new Claim(requester, request, now) {
-                    @Override
-                    int quorum() {
-                        return super.quorum() - 1;
-                    }
-                }),
-                requester(
+                common(
+                        "V1 the voter prefers the earlier ticket",
+                        EITHER,
+                        WAITING,
+                        Mutant.of(
+                                VoterRecord.class,
+                                "void ask(ProcessId from, Ask ask, Moment now) {",
+                                "$0 if (lease != null && lease.ticket().compareTo(ask.ticket()) > 0) lease = null;")),
+                common(
+                        "V2 excludes for a tick less",
+                        EITHER,
+                        WAITING,
+                        Mutant.of(VoterRecord.class, "exclusion(leaseNanos)", "$0 - PeerWalk.TICK")),
+                common(
+                        "V3 a pushed grant echoes a newer stamp",
+                        EITHER,
+                        WAITING,
+                        Mutant.of(
+                                VoterRecord.class,
+                                "entry.stamp, entry.base",
+                                "new Moment(entry.stamp.nanos() + PeerWalk.TICK, entry.stamp.micros() + PeerWalk.TICK / 1_000), entry.base")),
+                common(
+                        "V4 a FREE matches the owner only",
+                        EITHER,
+                        WAITING,
+                        Mutant.of(VoterRecord.class, "lease.echo().nanos() < free.stamp().nanos()", "true")),
+                common(
+                        "V4 a yield matches the owner only",
+                        EITHER,
+                        WAITING,
+                        Mutant.of(VoterRecord.class, "current.echo().nanos() < ask.stamp().nanos()", "true")),
+                common(
+                        "V4 an older ASK lowers the echo",
+                        EITHER,
+                        WAITING,
+                        Mutant.of(VoterRecord.class, "isOld(current, ask.stamp())", "false")),
+                common(
+                        "V5 no floor",
+                        TOKEN,
+                        WAITING,
+                        Mutant.of(VoterRecord.class, "return base <=", "return false && base <=")),
+                rare(
+                        "V6 an owner keeps what it gave back",
+                        "",
+                        WAITING,
+                        Mutant.of(VoterRecord.class, "endsOwnTenure(lease, ask)", "false")),
+                common(
+                        "V7 nothing is pushed",
+                        STUCK,
+                        WAITING,
+                        Mutant.of(VoterRecord.class, "void serve(Moment now) {", "$0 if (queue.size() != 1) return;")),
+                common(
+                        "V8 those behind are not told",
+                        STUCK,
+                        WAITING,
+                        Mutant.of(VoterRecord.class, "!entry.told", "false")),
+                rare(
+                        "V9 owners are not told",
+                        STUCK,
+                        WAITING,
+                        Mutant.of(VoterRecord.class, "tellOwner(from, ask);", "")),
+                rare(
+                        "V10 a named successor is passed over",
+                        "",
+                        WAITING,
+                        Mutant.of(VoterRecord.class, "free.next() != null", "false")),
+                rare(
+                        "V11 any length is granted",
+                        EITHER,
+                        WAITING.withOverlongTicks(2),
+                        Mutant.of(Voter.class, "ask.lease().toNanos() >", "false && $0")),
+                rare(
+                        "V12 floors are forgotten with their records",
+                        TOKEN,
+                        WAITING,
+                        Mutant.of(Voter.class, "floorOfAll, record.floor()", "floorOfAll, 0")),
+                rare(
+                        "V13 bases above what is stored are granted",
+                        TOKEN,
+                        APART,
+                        Mutant.of(Voter.class, "ask.base() > ceiling.stored()", "false")),
+                common("R1 one voter less", EITHER, WAITING, Mutant.of(Claim.class, "group().quorum()", "$0 - 1")),
+                common(
                         "R1 messages count, not voters",
                         EITHER,
-                        (requester, request, now) -> new Claim(requester, request, now) {
-                            private int messages;
-
-                            @Override
-                            void granted(Vote vote, long incarnation, Grant grant, Moment at) {
-                                messages++;
-                                super.granted(vote, incarnation, grant, at);
-                            }
-
-                            @Override
-                            boolean isNews(Vote vote, long incarnation, Grant grant) {
-                                return true;
-                            }
-
-                            @Override
-                            boolean isMajority(int voters) {
-                                return voters > 0 && messages >= quorum();
-                            }
-                        }),
-                requester("R1 bases are mixed", TOKEN, (requester, request, now) -> new Claim(requester, request, now) {
-                    @Override
-                    boolean isSameTenure(Vote one, Vote other) {
-                        return true;
-                    }
-                }),
-                requester(
+                        WAITING,
+                        Mutant.of(
+                                Claim.class,
+                                "if (disowned || !isNews(",
+                                "for (Vote other : votes) if (counts(vote)) vote = other; $0")),
+                rare(
+                        "R1 bases are mixed",
+                        TOKEN,
+                        WAITING,
+                        Mutant.of(Claim.class, "candidate.base == vote.base", "true")),
+                common(
                         "R2 counts from the receipt",
                         EITHER,
-                        (requester, request, now) -> new Claim(requester, request, now) {
-                            @Override
-                            Moment counted(Moment worth, Moment at) {
-                                return at;
-                            }
-                        }),
-                requester(
+                        WAITING,
+                        Mutant.of(Claim.class, "prolong(worth)", "prolong(now)")
+                                .and(Claim.class, "worth(candidate) : null;", "$0 if (worth != null) worth = now;")),
+                common(
                         "R2 counts from the last ASK",
                         EITHER,
-                        (requester, request, now) -> new Claim(requester, request, now) {
-                            @Override
-                            Moment counted(Moment worth, Moment at) {
-                                long ahead = requester.lastStamp - worth.nanos();
-                                return new Moment(requester.lastStamp, worth.micros() + ahead / 1_000);
-                            }
-                        }),
-                requester(
+                        WAITING,
+                        Mutant.of(
+                                Claim.class,
+                                "echoes.get(quorum() - 1)",
+                                "new Moment(requester.lastStamp, $0.micros() + (requester.lastStamp - $0.nanos()) / 1_000)")),
+                common(
                         "R3 grants from before its FREE count",
                         EITHER,
-                        (requester, request, now) -> new Claim(requester, request, now) {
-                            @Override
-                            boolean counts(Vote vote) {
-                                return vote.echo != null
-                                        && vote.echo.nanos() >= vote.yieldMark
-                                        && vote.incarnation
-                                                >= requester.member.known().of(vote.voter);
-                            }
-
-                            @Override
-                            boolean isNews(Vote vote, long incarnation, Grant grant) {
-                                return vote.echo == null
-                                        || vote.echo.nanos() < grant.echo().nanos();
-                            }
-                        }),
-                requester(
+                        WAITING,
+                        Mutant.of(Claim.class, "echo.nanos() > freeMark", "true")
+                                .and(
+                                        Claim.class,
+                                        "isNews(Vote vote, long incarnation, Grant grant) {",
+                                        "$0 if (true) return vote.echo == null || vote.echo.nanos() < grant.echo().nanos();")),
+                common(
                         "R3 grants from before its yield count",
                         EITHER,
-                        (requester, request, now) -> new Claim(requester, request, now) {
-                            @Override
-                            boolean counts(Vote vote) {
-                                return vote.echo != null
-                                        && vote.echo.nanos() > freeMark
-                                        && vote.incarnation
-                                                >= requester.member.known().of(vote.voter);
-                            }
-
-                            @Override
-                            boolean isNews(Vote vote, long incarnation, Grant grant) {
-                                return grant.echo().nanos() > freeMark;
-                            }
-                        }),
-                requester(
+                        WAITING,
+                        Mutant.of(Claim.class, "echo.nanos() >= vote.yieldMark", "true")
+                                .and(
+                                        Claim.class,
+                                        "isNews(Vote vote, long incarnation, Grant grant) {",
+                                        "$0 if (true) return grant.echo().nanos() > freeMark;")),
+                common(
                         "R4 a late answer revives",
                         EITHER,
-                        (requester, request, now) -> new Claim(requester, request, now) {
-                            @Override
-                            void check(Moment at) {}
-                        }),
-                requester(
+                        WAITING,
+                        Mutant.of(Claim.class, "now.nanosSince(countsFrom) >= lasts()", "false")),
+                common(
                         "R4 the deadline by a timer that is late",
                         EITHER,
-                        (requester, request, now) -> new Claim(requester, request, now) {
-                            @Override
-                            long authority() {
-                                return super.authority() + PeerWalk.TICK;
-                            }
-                        }),
-                requester(
+                        WAITING,
+                        Mutant.of(Claim.class, "times().margin()", "$0 + PeerWalk.TICK")),
+                common(
                         "R5 FREE before it stops",
                         EITHER,
-                        (requester, request, now) -> new Claim(requester, request, now) {
-                            @Override
-                            void renew(Consumer<? super RenewAnswer> answer, Moment at) {
-                                for (Vote vote : votes) {
-                                    requester.send(vote.voter, new Free(resource, requester.stamp(at), null));
-                                }
-                            }
-                        }),
-                requester(
+                        WAITING,
+                        Mutant.of(
+                                Claim.class,
+                                "RenewAnswer> answer, Moment now) {",
+                                "$0 for (Vote vote : votes) requester.send(vote.voter, new Free(resource, requester.stamp(now), null)); if (true) return;")),
+                common(
                         "R6 a holder yields too",
                         EITHER,
-                        (requester, request, now) -> new Claim(requester, request, now) {
-                            @Override
-                            void wanted(Vote vote, Wanted wanted, Moment at) {
-                                super.wanted(vote, wanted, at);
-                                if (isHeld()) {
-                                    Moment stamp = requester.stamp(at);
-                                    requester.send(
-                                            vote.voter,
-                                            new Ask(resource, stamp, ticket, base, request.lease(), false, true));
-                                }
-                            }
-                        }),
-                requester(
+                        WAITING,
+                        Mutant.of(
+                                Claim.class,
+                                "vote.othersWait = true;",
+                                "$0 requester.send(vote.voter, new Ask(resource, requester.stamp(now), ticket, base, Duration.ofNanos(lease), false, true));")),
+                common(
                         "R7 a base is used again",
                         STUCK,
-                        (requester, request, now) -> new Claim(requester, request, now) {
-                            @Override
-                            long freshBase(Moment at) {
-                                return 1_000_000_001;
-                            }
-                        }),
-                requester(
-                        "R8 never asks again", STUCK, (requester, request, now) -> new Claim(requester, request, now) {
-                            @Override
-                            void askAgain(Moment at) {}
-                        }));
-    }
-
-    private static Stream<Mutation> ofRestarts() {
-        return Stream.of(
-                new Mutation(
+                        WAITING,
+                        Mutant.of(Claim.class, "requester.nextBase(ticket, now)", "1_000_000_001")),
+                common("R8 never asks again", STUCK, WAITING, Mutant.of(Claim.class, "askAgain(now);", "")),
+                common(
                         "I1 a restarted process looks like the one before",
                         EITHER,
-                        false,
                         WAITING.with(Also.REUSED_INCARNATIONS),
-                        new Rules()),
-                new Mutation("I3 groups that differ talk to each other", EITHER, false, CHANGING, new Rules() {
-                    @Override
-                    boolean isSameGroup(long one, long other) {
-                        return true;
-                    }
-                }),
-                new Mutation("C1 two voters at once", EITHER, false, CHANGING.with(Also.LEAPS), new Rules()),
-                new Mutation("C2 a changed list is read from", EITHER, false, CHANGING, new Rules() {
-                    @Override
-                    Recovery.Way wayAfterChange() {
-                        return Recovery.Way.READ_OR_WAIT;
-                    }
-                }),
-                new Mutation(
-                        "C3 the next change begins too soon", EITHER, false, CHANGING.with(Also.HASTE), new Rules()),
-                restart(
+                        Mutant.NONE),
+                rare(
+                        "I3 groups that differ talk to each other",
+                        EITHER,
+                        CHANGING,
+                        Mutant.of(PeerNode.class, "envelope.fingerprint() != fingerprint", "false")),
+                rare("C1 two voters at once", EITHER, CHANGING.with(Also.LEAPS), Mutant.NONE),
+                rare(
+                        "C2 a changed list is read from",
+                        EITHER,
+                        CHANGING,
+                        Mutant.of(Recovery.class, "return Way.WAIT;", "return Way.READ_OR_WAIT;")),
+                rare("C3 the next change begins too soon", EITHER, CHANGING.with(Also.HASTE), Mutant.NONE),
+                rare(
                         "S1 a voter votes at once",
                         EITHER,
                         WAITING,
-                        (member, way, now) -> new Recovery(member, way, now) {
-                            @Override
-                            boolean isIn() {
-                                return true;
-                            }
-                        }),
-                new Mutation("S8 a machine that was away goes on", EITHER, false, SET_BACK, new Rules() {
-                    @Override
-                    boolean wasAway(long away, long difference) {
-                        return false;
-                    }
-                }),
-                restart(
+                        Mutant.of(Recovery.class, "return in;", "return true;")),
+                common(
+                        "S8 a machine that was away goes on",
+                        EITHER,
+                        SET_BACK,
+                        Mutant.of(PeerNode.class, "away - passed / 50 <=", "true || $0")),
+                rare(
                         "S5 a tick less of quarantine",
                         EITHER,
                         WAITING,
-                        (member, way, now) -> new Recovery(member, way, now) {
-                            @Override
-                            long quarantine() {
-                                return super.quarantine() - PeerWalk.TICK;
-                            }
-                        }),
-                restart(
+                        Mutant.of(Recovery.class, "+ member.times().quarantine()", "$0 - PeerWalk.TICK")
+                                .and(Recovery.class, ">= member.times().quarantine()", "$0 - PeerWalk.TICK")),
+                rare(
                         "S7 the floor is not the wall clock",
                         TOKEN,
                         WAITING,
-                        (member, way, now) -> new Recovery(member, way, now) {
-                            @Override
-                            long floorByTime(Moment at) {
-                                return Long.MIN_VALUE;
-                            }
-                        }),
-                restart(
+                        Mutant.of(Recovery.class, "floor = now.micros()", "floor = Long.MIN_VALUE")),
+                rare(
                         "S7 less than the difference of clocks",
                         TOKEN,
                         WAITING.withLeaseTicks(2).withClockTicks(6),
-                        (member, way, now) -> new Recovery(member, way, now) {
-                            @Override
-                            long quarantine() {
-                                return member.times().exclusion(member.times().longestGrant());
-                            }
-                        }),
-                restart("S3 one answer less", EITHER, READING, (member, way, now) -> new Recovery(member, way, now) {
-                    @Override
-                    int enough() {
-                        return super.enough() - 1;
-                    }
-                }),
-                restart(
+                        Mutant.of(
+                                PeerTimes.class,
+                                "Math.max(exclusion(longestGrant), clockDifference)",
+                                "exclusion(longestGrant)")),
+                rare("S3 one answer less", EITHER, READING, Mutant.of(Recovery.class, "blocking()", "$0 - 1")),
+                rare(
                         "S4 leases are not adopted",
                         EITHER,
                         READING,
-                        (member, way, now) -> new Recovery(member, way, now) {
-                            @Override
-                            void adopt(ObjLongConsumer<KnownLease> lease) {
-                                super.adopt((told, until) -> {});
-                            }
-                        }),
-                restart(
+                        Mutant.of(Voter.class, "until > now.nanos()", "$0 && false")),
+                rare(
                         "S3 answers are not checked against each other",
                         EITHER,
                         READING.withVoters(5),
-                        (member, way, now) -> new Recovery(member, way, now) {
-                            @Override
-                            boolean isVoid(String node, Answer answer) {
-                                return false;
-                            }
-                        }),
-                restart(
+                        Mutant.of(Recovery.class, "isVoid(entry.getKey(), entry.getValue())", "$0 && false")),
+                rare(
                         "S4 incarnations are not adopted",
                         EITHER,
                         READING.withVoters(5),
-                        (member, way, now) -> new Recovery(member, way, now) {
-                            @Override
-                            void adoptIncarnations(Map<String, Long> told) {}
-                        }),
-                restart(
+                        Mutant.of(Recovery.class, "member.known().learn(answer.incarnations);", "")),
+                rare(
                         "S4 floors are not adopted",
                         TOKEN,
                         READING,
-                        (member, way, now) -> new Recovery(member, way, now) {
-                            @Override
-                            long floor(Moment at) {
-                                return Long.MIN_VALUE;
-                            }
-                        }),
-                new Mutation("S4 the base of an adopted lease is trusted", TOKEN, false, READING, new Rules() {
-                    @Override
-                    VoterRecord record(Voter voter, Resource resource) {
-                        return new VoterRecord(voter, resource) {
-                            @Override
-                            boolean confirms(VoterLease current, Ask ask) {
-                                return super.confirms(current, ask) || !current.isBaseKnown();
-                            }
-                        };
-                    }
-
-                    @Override
-                    Recovery recovery(Membership member, Recovery.Way way, Moment now) {
-                        return new Recovery(member, way, now) {
-                            @Override
-                            long floorByTime(Moment at) {
-                                return Long.MIN_VALUE;
-                            }
-                        };
-                    }
-                }),
-                voter(
+                        Mutant.of(Recovery.class, "return floor;", "return Long.MIN_VALUE;")),
+                rare(
+                        "S4 the base of an adopted lease is trusted",
+                        TOKEN,
+                        READING,
+                        Mutant.of(VoterRecord.class, "ask.base() == current.base()", "$0 || !current.isBaseKnown()")
+                                .and(Recovery.class, "floor = now.micros()", "floor = Long.MIN_VALUE")),
+                rare(
                         "S4 one of two differing owners is adopted",
                         EITHER,
                         READING,
-                        (voter, seat) -> new VoterRecord(voter, seat) {
-                            @Override
-                            @Nullable
-                            ProcessId ownerOfDisputed(VoterLease one, KnownLease other) {
-                                return one.owner() == null ? other.owner() : one.owner();
-                            }
-                        }),
-                new Mutation("GRANT without the incarnations it knows", EITHER, false, READING, new Rules() {
-                    @Override
-                    Incarnations incarnations(PeerGroup group) {
-                        return new Incarnations(group) {
-                            @Override
-                            Map<String, Long> all() {
-                                return Map.of();
-                            }
-                        };
-                    }
-                }),
-                new Mutation("S2 the incarnation of the reader is not noted", EITHER, false, READING, new Rules() {
-                    @Override
-                    void note(Incarnations known, ProcessId reader) {}
-                }),
-                restart(
+                        Mutant.of(
+                                VoterRecord.class,
+                                "same ? adopted.owner() : null",
+                                "adopted.owner() == null ? known.owner() : adopted.owner()")),
+                rare(
+                        "GRANT without the incarnations it knows",
+                        EITHER,
+                        READING,
+                        Mutant.of(Incarnations.class, "return snapshot;", "return Map.of();")),
+                rare(
+                        "S2 the incarnation of the reader is not noted",
+                        EITHER,
+                        READING,
+                        Mutant.of(Voter.class, "member.known().learn(from.nodeId(), from.incarnation());", "")),
+                rare(
                         "S2 recovering voters answer like others",
                         EITHER,
                         READING,
-                        (member, way, now) -> new Recovery(member, way, now) {
-                            @Override
-                            boolean counts(Answer answer) {
-                                return true;
-                            }
-                        }),
-                restart(
+                        Mutant.of(Recovery.class, "!answer.recovering", "true")),
+                rare(
                         "S6 with workers that may hold",
                         EITHER,
                         FRESH.withWorkers(2),
-                        (member, way, now) -> new Recovery(member, way, now) {
-                            @Override
-                            boolean mayOthersHold() {
-                                return false;
-                            }
-                        }),
-                restart(
+                        Mutant.of(Recovery.class, "member.group().workersMayAsk()", "false")),
+                rare(
                         "S6 a majority instead of all",
                         EITHER,
                         FRESH,
-                        (member, way, now) -> new Recovery(member, way, now) {
-                            @Override
-                            int othersForColdStart() {
-                                return 1;
-                            }
-                        }),
-                restart(
+                        Mutant.of(Recovery.class, "member.group().voters().size() - 1", "1")),
+                rare(
                         "S6 the vector is not compared",
                         EITHER,
                         FRESH,
-                        (member, way, now) -> new Recovery(member, way, now) {
-                            @Override
-                            boolean isSame(Map<String, Long> coldVector, Map<String, Long> vector) {
-                                return true;
-                            }
-                        }),
-                restart(
+                        Mutant.of(Recovery.class, "answer.coldVector.equals(vector)", "($0 || true)")),
+                rare(
                         "S6 without the wait for clocks",
                         TOKEN,
                         FRESH,
-                        (member, way, now) -> new Recovery(member, way, now) {
-                            @Override
-                            long ageForClocks() {
-                                return 0;
-                            }
-                        }),
-                new Mutation("R10 a process asks while its own voter recovers", EITHER, false, FRESH, new Rules() {
-                    @Override
-                    boolean mayAsk(boolean ownVoterIsIn) {
-                        return true;
-                    }
-                }));
+                        Mutant.of(Recovery.class, "member.times().clockDifference()", "0")),
+                rare(
+                        "R10 a process asks while its own voter recovers",
+                        EITHER,
+                        FRESH,
+                        Mutant.of(PeerNode.class, "return isIn() ?", "return true ?")));
     }
 
-    // ---- how to weaken
-
-    private static Mutation voter(String rule, String expected, BiFunction<Voter, Resource, VoterRecord> make) {
-        return voter(rule, expected, WAITING, make);
+    static Mutation named(String rule) {
+        return all().filter(each -> each.rule().equals(rule))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("No mutation is named " + rule));
     }
 
-    private static Mutation voter(
-            String rule, String expected, PeerWalkSetting setting, BiFunction<Voter, Resource, VoterRecord> make) {
-        return new Mutation(rule, expected, false, setting, new Rules() {
-            @Override
-            VoterRecord record(Voter voter, Resource resource) {
-                return make.apply(voter, resource);
-            }
-        });
+    private static Mutation common(String rule, String expected, PeerWalkSetting setting, Mutant mutant) {
+        return new Mutation(rule, expected, false, setting, mutant);
     }
 
-    private static Mutation requester(String rule, String expected, MakesClaim make) {
-        return new Mutation(rule, expected, false, WAITING, new Rules() {
-            @Override
-            Claim claim(Requester requester, LeaseRequest request, Moment now) {
-                return make.claim(requester, request, now);
-            }
-        });
-    }
-
-    private static Mutation restart(String rule, String expected, PeerWalkSetting setting, MakesRecovery make) {
-        return new Mutation(rule, expected, false, setting, new Rules() {
-            @Override
-            Recovery recovery(Membership member, Recovery.Way way, Moment now) {
-                return make.recovery(member, way, now);
-            }
-        });
-    }
-
-    private interface MakesClaim {
-        Claim claim(Requester requester, LeaseRequest request, Moment now);
-    }
-
-    private interface MakesRecovery {
-        Recovery recovery(Membership member, Recovery.Way way, Moment now);
+    private static Mutation rare(String rule, String expected, PeerWalkSetting setting, Mutant mutant) {
+        return new Mutation(rule, expected, true, setting, mutant);
     }
 }

@@ -24,20 +24,13 @@ final class OneVoter {
     private long now = MILLIS;
     final Voter voter;
 
-    /** @param resourcesMore so many more than it knows of are counted */
-    OneVoter(int resourcesMore) {
+    OneVoter() {
         PeerGroup group = new PeerGroup(List.of("a", "b", "c"), LEASE, Duration.ofSeconds(1), true);
         ProcessId self = new ProcessId("a", 1);
         PeerTimes times = PeerTimes.of(group);
-        Membership member =
-                Membership.of(self, group, times, new Rules(), (node, incarnation, message) -> said.add(message));
+        Membership member = Membership.of(self, group, times, (node, incarnation, message) -> said.add(message));
         Recovery recovery = new Recovery(member, Recovery.Way.WAIT, moment());
-        voter = new Voter(member, recovery, Ceiling.none(), 0, moment()) {
-            @Override
-            int size() {
-                return super.size() + resourcesMore;
-            }
-        };
+        voter = new Voter(member, recovery, Ceiling.none(), 0, moment());
         pass(times.quarantine() / MILLIS + 1);
     }
 

@@ -146,9 +146,8 @@ class PeerMembershipTests {
                 .hasMessageContaining("come [d]")
                 .hasMessageContaining("go [c]")
                 .hasMessageContaining("previous-members");
-        assertThat(builder("a", now, 1).previousVoters(List.of("a", "b")).way(new Rules()))
-                .isEqualTo(Recovery.Way.WAIT);
-        assertThat(builder("a", now, 1).previousVoters(List.of("d", "b", "a")).way(new Rules()))
+        assertThat(builder("a", now, 1).previousVoters(List.of("a", "b")).way()).isEqualTo(Recovery.Way.WAIT);
+        assertThat(builder("a", now, 1).previousVoters(List.of("d", "b", "a")).way())
                 .isEqualTo(Recovery.Way.READ_OR_WAIT);
     }
 
@@ -158,7 +157,7 @@ class PeerMembershipTests {
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("coordination.peers.workers=false");
         PeerGroup votersOnly = new PeerGroup(VOTERS, GRANT, Duration.ofSeconds(1), false);
-        assertThat(builder("a", votersOnly, 1).fresh(true).way(new Rules())).isEqualTo(Recovery.Way.FRESH);
+        assertThat(builder("a", votersOnly, 1).fresh(true).way()).isEqualTo(Recovery.Way.FRESH);
     }
 
     @Test

@@ -24,16 +24,14 @@ final class PeerScript {
     static final Resource SEAT = Resource.named("seat");
 
     private final PeerWalkSetting setting;
-    private final Rules rules;
     private final Map<String, Member> members = new LinkedHashMap<>();
     private final List<Envelope> messages = new ArrayList<>();
     private long tick = 1_000_000;
     private long lastToken;
     private boolean tokenFell;
 
-    PeerScript(PeerWalkSetting setting, Rules rules) {
+    PeerScript(PeerWalkSetting setting) {
         this.setting = setting;
-        this.rules = rules;
         setting.nodes().forEach(node -> members.put(node, new Member(node)));
         members.values().forEach(member -> member.start(setting.way()));
     }
@@ -75,7 +73,7 @@ final class PeerScript {
 
     /** It is given another list of voters, and the one before. */
     void rollOut(String node, String... voters) {
-        restart(node, rules.wayAfterChange(), voters);
+        restart(node, Recovery.wayAfterChange(), voters);
     }
 
     /** What it writes into its data directory is there. */
@@ -238,7 +236,6 @@ final class PeerScript {
                             self,
                             group,
                             setting.times(),
-                            rules,
                             (to, run, message) ->
                                     messages.add(new Envelope(self, to, run, group.fingerprint(), message))),
                     clock,

@@ -41,7 +41,6 @@ final class PeerWalk {
     private final SplittableRandom random;
     private final PeerWalkSetting setting;
     private final PeerTimes times;
-    private final Rules rules;
     private final Map<String, Integer> counts;
     private final @Nullable StringBuilder trace;
     private final List<Member> members = new ArrayList<>();
@@ -60,12 +59,11 @@ final class PeerWalk {
     private long lastToken;
     private boolean healed;
 
-    PeerWalk(long seed, PeerWalkSetting setting, Rules rules, Map<String, Integer> counts, boolean traced) {
+    PeerWalk(long seed, PeerWalkSetting setting, Map<String, Integer> counts, boolean traced) {
         this.random = new SplittableRandom(seed);
         this.setting = setting;
         this.times = setting.times();
         this.voters = setting.group().voters();
-        this.rules = rules;
         this.counts = counts;
         this.trace = traced ? new StringBuilder() : null;
         for (String node : setting.nodes()) {
@@ -372,7 +370,7 @@ final class PeerWalk {
             setBack = 0;
             skewMicros = setting.strayTicks() > 0 ? skewMicros() : skewMicros;
             inputs = new ArrayList<>();
-            make(changes ? rules.wayAfterChange() : setting.way(), now());
+            make(changes ? Recovery.wayAfterChange() : setting.way(), now());
             log("%s starts, with %s", this, group.voters());
             tick();
         }
@@ -388,7 +386,7 @@ final class PeerWalk {
             }
             disk.crash();
             PeerNode made = new PeerNode(
-                    Membership.of(self, group, times, rules, (to, run, message) -> {
+                    Membership.of(self, group, times, (to, run, message) -> {
                         if (!mute) {
                             send(self, to, run, fingerprint, message);
                         }

@@ -21,7 +21,7 @@ class PeerWalkTests {
     @MethodSource("settings")
     void noInterleavingBreaksTheRules(String name, PeerWalkSetting setting) {
         Map<String, Integer> counts = new TreeMap<>();
-        Found found = WalkSearch.search(0, SEEDS, setting, new Rules(), WalkSearch.HEALS_ONE_IN, counts);
+        Found found = WalkSearch.search(0, SEEDS, setting, WalkSearch.HEALS_ONE_IN, counts);
         assertThat(found).as(() -> found == null ? "" : found.inWords(setting)).isNull();
         // A search that grants nothing finds nothing.
         assertThat(counts.get("grants")).isGreaterThan((int) SEEDS);
@@ -47,7 +47,7 @@ class PeerWalkTests {
     }
 
     private static String trace(long seed) {
-        PeerWalk walk = new PeerWalk(seed, PeerWalkSetting.READING, new Rules(), new TreeMap<>(), true);
+        PeerWalk walk = new PeerWalk(seed, PeerWalkSetting.READING, new TreeMap<>(), true);
         walk.run(WalkSearch.STEPS);
         walk.heal();
         return walk.trace();

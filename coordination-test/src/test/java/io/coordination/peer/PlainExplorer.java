@@ -32,16 +32,16 @@ final class PlainExplorer {
     private final Set<List<Long>> seen = new HashSet<>();
     private @Nullable String violation;
 
-    PlainExplorer(ExploreBounds bounds, Rules rules) {
+    PlainExplorer(ExploreBounds bounds) {
         this.bounds = bounds;
         this.envelopes = new Envelopes(bounds.group().fingerprint());
         for (String name : ExploreBounds.REQUESTERS) {
-            nodes.add(new LocalStates(name, bounds, rules, envelopes));
+            nodes.add(new LocalStates(name, bounds, envelopes));
         }
         for (String name : ExploreBounds.VOTERS) {
             // Where voters wait, each may restart once; where one reads, it is the first.
             boolean restarts = bounds.way() == Recovery.Way.WAIT || name.equals("a");
-            nodes.add(new LocalStates(name, restarts ? bounds : bounds.withCrashes(0), rules, envelopes));
+            nodes.add(new LocalStates(name, restarts ? bounds : bounds.withCrashes(0), envelopes));
         }
     }
 

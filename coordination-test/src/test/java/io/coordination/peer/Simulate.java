@@ -53,7 +53,7 @@ public final class Simulate {
         for (Map.Entry<String, PeerWalkSetting> setting : settings().entrySet()) {
             Map<String, Integer> counts = new TreeMap<>();
             long begun = System.nanoTime();
-            Found found = search(first, each, setting.getValue(), new Rules(), WalkSearch.HEALS_ONE_IN, counts);
+            Found found = search(first, each, setting.getValue(), WalkSearch.HEALS_ONE_IN, counts);
             double seconds = (System.nanoTime() - begun) / 1e9;
             System.out.printf(
                     "%-24s %,d walks in %,.0f s (%,.0f a second): %s%n",
@@ -93,8 +93,8 @@ public final class Simulate {
             @Nullable String what = null;
             for (int i = 0; i < taken.length; i++) {
                 long start = i * seeds;
-                Found found = search(
-                        start, seeds, mutation.setting(), mutation.rules(), mutation.healsOneIn(), new TreeMap<>());
+                Found found = mutation.mutant()
+                        .run(() -> search(start, seeds, mutation.setting(), mutation.healsOneIn(), new TreeMap<>()));
                 taken[i] = found == null ? Long.MAX_VALUE : found.seed() - start;
                 what = found == null ? what : found.what().replaceAll("[:,].*", "");
                 if (found == null && i == 0) {
@@ -111,7 +111,7 @@ public final class Simulate {
     }
 
     private @Nullable Found search(
-            long first, long seeds, PeerWalkSetting setting, Rules rules, int healsOneIn, Map<String, Integer> counts)
+            long first, long seeds, PeerWalkSetting setting, int healsOneIn, Map<String, Integer> counts)
             throws InterruptedException {
         int parallel = Runtime.getRuntime().availableProcessors();
         for (long begun = first; begun < first + seeds; begun += (long) parallel * BATCH) {
@@ -122,7 +122,7 @@ public final class Simulate {
                 long many = Math.min(BATCH, first + seeds - start);
                 Map<String, Integer> own = new TreeMap<>();
                 counted.add(own);
-                batches.add(threads.submit(() -> WalkSearch.search(start, many, setting, rules, healsOneIn, own)));
+                batches.add(threads.submit(() -> WalkSearch.search(start, many, setting, healsOneIn, own)));
             }
             Found found = null;
             for (Future<@Nullable Found> batch : batches) {

@@ -3,6 +3,7 @@ package io.coordination.peer;
 import static io.coordination.peer.OneVoter.SEAT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coordination.Mutant;
 import io.coordination.ProcessId;
 import io.coordination.channel.MalformedMessageException;
 import io.coordination.lock.Resource;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** What a single voter does, where whole processes meet it too rarely. */
 class VoterTests {
 
-    private final OneVoter a = new OneVoter(0);
+    private final OneVoter a = new OneVoter();
 
     @Test
     void aWaiterThatDiedDoesNotHideFromTheOwnerThatOthersWait() {
@@ -86,16 +87,19 @@ class VoterTests {
 
     @Test
     void theNumberOfResourcesHasAnEnd() {
-        OneVoter full = new OneVoter(Voter.MOST_RESOURCES - 1);
-        assertThat(full.asks("one", SEAT, 1, 1, false)).hasOnlyElementsOfType(Grant.class);
-        Resource another = Resource.named("another");
-        assertThat(full.asks("one", another, 2, 2, false)).hasOnlyElementsOfType(Refused.class);
-        full.frees("one", another, "two");
-        assertThat(full.voter.record(another)).isNull();
-        full.pass(1);
-        assertThat(full.asks("one", SEAT, 1, 1, true))
-                .as("what is known goes on")
-                .hasOnlyElementsOfType(Grant.class);
+        Mutant.of(Voter.class, "young.size() + old.size()", "$0 + MOST_RESOURCES - 1")
+                .run(() -> {
+                    OneVoter full = new OneVoter();
+                    assertThat(full.asks("one", SEAT, 1, 1, false)).hasOnlyElementsOfType(Grant.class);
+                    Resource another = Resource.named("another");
+                    assertThat(full.asks("one", another, 2, 2, false)).hasOnlyElementsOfType(Refused.class);
+                    full.frees("one", another, "two");
+                    assertThat(full.voter.record(another)).isNull();
+                    full.pass(1);
+                    return assertThat(full.asks("one", SEAT, 1, 1, true))
+                            .as("what is known goes on")
+                            .hasOnlyElementsOfType(Grant.class);
+                });
     }
 
     @Test

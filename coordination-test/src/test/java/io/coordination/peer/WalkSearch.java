@@ -22,19 +22,19 @@ final class WalkSearch {
 
         /** Runs it again for its trace; with a test that fails until the shipped rules are mended. */
         String inWords(PeerWalkSetting setting) {
-            PeerWalk walk = new PeerWalk(seed, setting, new Rules(), new TreeMap<>(), true);
+            PeerWalk walk = new PeerWalk(seed, setting, new TreeMap<>(), true);
             violation(walk, true);
             return "Seed " + seed + " in " + setting + ": " + what + "\n" + walk.trace()
                     + "\n@Test\nvoid seed" + seed + "IsSafe() {\n    assertThat(WalkSearch.search(" + seed + ", 1, "
                     + setting
-                    + ", new Rules(), 1, new TreeMap<>())).isNull();\n}\n";
+                    + ", 1, new TreeMap<>())).isNull();\n}\n";
         }
     }
 
     static @Nullable Found search(
-            long first, long seeds, PeerWalkSetting setting, Rules rules, int healsOneIn, Map<String, Integer> counts) {
+            long first, long seeds, PeerWalkSetting setting, int healsOneIn, Map<String, Integer> counts) {
         for (long seed = first; seed < first + seeds; seed++) {
-            String what = violation(new PeerWalk(seed, setting, rules, counts, false), seed % healsOneIn == 0);
+            String what = violation(new PeerWalk(seed, setting, counts, false), seed % healsOneIn == 0);
             if (what != null) {
                 return new Found(seed, what);
             }

@@ -434,7 +434,7 @@ class WitnessTests {
     @Test
     void theListBeforeIsTakenOutOfTheSettingsTooSoon() {
         for (Recovery.Way way : List.of(Recovery.Way.WAIT, Recovery.Way.READ_OR_WAIT)) {
-            PeerScript peers = new PeerScript(CHANGING, new Rules());
+            PeerScript peers = new PeerScript(CHANGING);
             heldUnderTheListBefore(peers);
             peers.rollOut("b", "a", "b", "c", "d");
             peers.rollOut("c", "a", "b", "c", "d");
@@ -627,15 +627,13 @@ class WitnessTests {
 
     private static void shows(
             String rule, PeerWalkSetting setting, Consumer<PeerScript> script, Function<PeerScript, Boolean> violated) {
-        Rules weakened = Mutations.all()
-                .filter(mutation -> mutation.rule().equals(rule))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("no mutation " + rule))
-                .rules();
-        PeerScript without = new PeerScript(setting, weakened);
-        script.accept(without);
-        assertThat(violated.apply(without)).as("without %s", rule).isTrue();
-        PeerScript shipped = new PeerScript(setting, new Rules());
+        boolean isViolated = Mutations.named(rule).mutant().run(() -> {
+            PeerScript without = new PeerScript(setting);
+            script.accept(without);
+            return violated.apply(without);
+        });
+        assertThat(isViolated).as("without %s", rule).isTrue();
+        PeerScript shipped = new PeerScript(setting);
         try {
             script.accept(shipped);
         } catch (AssertionError differently) {

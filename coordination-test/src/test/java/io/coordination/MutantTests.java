@@ -1,0 +1,33 @@
+package io.coordination;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MutantTests {
+
+    private static final ProcessId PROCESS = new ProcessId("a", 1);
+    private static final Mutant LATER = Mutant.of(ProcessId.class, "+ incarnation;", "+ (incarnation + 1);");
+
+    @Test
+    void replacesTheShippedCodeOnlyWhileItRuns() {
+        assertThat(LATER.run(PROCESS::toString)).isEqualTo("a/2");
+        assertThat(PROCESS).hasToString("a/1");
+    }
+
+    @Test
+    void restoresTheShippedCodeAfterAFailure() {
+        assertThatThrownBy(() -> LATER.run(() -> ProcessId.parse(""))).isInstanceOf(IllegalArgumentException.class);
+        assertThat(PROCESS).hasToString("a/1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"no such code,in 0 places", "nodeId,Let the mutation name one", "+ incarnation;,does not compile"})
+    void refusesAnEditThatDoesNotFit(String code, String message) {
+        assertThatThrownBy(() -> Mutant.of(ProcessId.class, code, "?").run(PROCESS::toString))
+                .hasMessageContaining(message);
+    }
+}

@@ -1,0 +1,34 @@
+package io.coordination;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
+
+/**
+ * A weakened rule.
+ *
+ * @param rule what it becomes
+ * @param expected what the walks find, as a regular expression
+ */
+public record Mutation(String rule, String expected, Mutant mutant) {
+
+    /** Runs walks from seed 0 until one throws, and checks the first line of its message. */
+    public void assertNoticedWithin(int seeds, LongConsumer walk) {
+        Optional<Throwable> found = mutant.run(() -> LongStream.range(0, seeds)
+                .mapToObj(seed -> catchThrowable(() -> walk.accept(seed)))
+                .filter(Objects::nonNull)
+                .findFirst());
+        assertThat(found).as("a violation within %d walks", seeds).isPresent();
+        assertThat(String.valueOf(found.get().getMessage()).lines().findFirst().orElse(""))
+                .matches(expected);
+    }
+
+    @Override
+    public String toString() {
+        return rule;
+    }
+}
