@@ -94,6 +94,15 @@ class IdenticalCopiesTests {
         awaitOneLeader();
     }
 
+    @ParameterizedTest
+    @CsvSource({"H2,true", "REDIS,true", "REDIS,false", "POSTGRESQL,false"})
+    void aCopyGetsAllThatIsPublishedAfterItsStart(String store, boolean direct) {
+        var first = start(store, "--coordination.peers.direct=" + direct);
+        var second = start(store, "--coordination.peers.direct=" + direct);
+        first.getBean(CrossInstanceSynchronizer.class).publish("prices", "5");
+        eventually(() -> assertThat(second.getBean(Shop.class).heard).containsExactly("5"));
+    }
+
     private void awaitOneLeader() {
         List<InstanceCoordinator> all = copies.stream()
                 .map(copy -> copy.getBean(InstanceCoordinator.class))

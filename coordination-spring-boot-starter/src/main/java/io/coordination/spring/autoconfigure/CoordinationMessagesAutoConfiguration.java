@@ -53,6 +53,7 @@ public final class CoordinationMessagesAutoConfiguration {
             ObjectProvider<MessageObserver> observers,
             ObjectProvider<DeadLetters> deadLetters,
             KeptDeadLetters kept,
+            MessageSubscribers subscribers,
             ObjectProvider<Transactions> transactions,
             ObjectProvider<Outbox> outbox,
             ObjectProvider<DistributedLockManager> locks,
@@ -82,7 +83,12 @@ public final class CoordinationMessagesAutoConfiguration {
                     }),
                     locks.getObject());
         }
-        channel.ifUnique(builder::channel);
+        channel.ifUnique(links -> {
+            builder.channel(links);
+            if (links.discovers()) {
+                subscribers.awaitJoinOf(builder);
+            }
+        });
         observers.orderedStream().forEach(builder::observer);
         return builder.build();
     }

@@ -1,8 +1,10 @@
 package io.coordination.spring.autoconfigure;
 
 import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.MessageObserver;
 import io.coordination.causal.PayloadCodec;
 import io.coordination.causal.Subscriber;
+import io.coordination.causal.SynchronizerBuilder;
 import io.coordination.spring.method.SubscriberRegistry;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -12,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,11 +26,15 @@ final class MessageSubscribers implements SubscriberRegistry {
 
     private static final Logger log = LoggerFactory.getLogger(MessageSubscribers.class);
 
+    /** Twice as long as an instance looks for links before it begins alone. */
+    private static final long JOIN_SECONDS = 10;
+
     private final ObjectProvider<CrossInstanceSynchronizer> synchronizers;
     private final ObjectProvider<Subscriber<?>> beans;
     private final MessageProperties properties;
     private final List<Subscriber<?>> subscribers = new ArrayList<>();
     private volatile @Nullable CrossInstanceSynchronizer started;
+    private volatile CompletableFuture<Boolean> joined = CompletableFuture.completedFuture(true);
 
     MessageSubscribers(
             ObjectProvider<CrossInstanceSynchronizer> synchronizers,
@@ -43,6 +50,17 @@ final class MessageSubscribers implements SubscriberRegistry {
         subscribers.add(subscriber);
     }
 
+    /** Lets the start wait for this synchronizer to join: other copies keep no messages for one that they do not know. */
+    void awaitJoinOf(SynchronizerBuilder builder) {
+        joined = new CompletableFuture<>();
+        builder.observer(new MessageObserver() {
+            @Override
+            public void joined() {
+                joined.complete(true);
+            }
+        });
+    }
+
     boolean hasAny() {
         return !subscribers.isEmpty();
     }
@@ -56,6 +74,13 @@ final class MessageSubscribers implements SubscriberRegistry {
             subscribers.forEach(subscriber -> synchronizer.subscribe(properties.configured(subscriber)));
             synchronizer.start();
             started = synchronizer;
+        }
+        if (hasAny()
+                && !joined.completeOnTimeout(false, JOIN_SECONDS, TimeUnit.SECONDS)
+                        .join()) {
+            log.warn(
+                    "This instance has not joined the others within {} s. It starts now, and may miss messages until it has joined. See /actuator/coordination for its links.",
+                    JOIN_SECONDS);
         }
         if (isApart && hasAny()) {
             log.warn(
