@@ -2,7 +2,6 @@ package io.coordination.causal;
 
 import io.coordination.ProcessId;
 import io.coordination.causal.Outbox.Row;
-import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.Workers;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
@@ -53,13 +52,20 @@ final class DurableMessages extends CommittedMessages {
     /** Only on the thread that publishes. */
     private long lastNumber;
 
-    DurableMessages(CrossInstanceSynchronizer target, Refusals refusals, SynchronizerBuilder from) {
-        super(target, refusals, from.settings.unhandledBytes());
+    DurableMessages(
+            CrossInstanceSynchronizer target,
+            Refusals refusals,
+            long bytes,
+            ProcessId self,
+            Outbox outbox,
+            TimeSource time,
+            Scheduler scheduler) {
+        super(target, refusals, bytes);
         this.target = target;
-        self = from.self;
-        outbox = Objects.requireNonNull(from.outbox, "Durable messages need an outbox: SynchronizerBuilder.outbox");
-        time = from.time;
-        scheduler = from.scheduler != null ? from.scheduler : new SystemScheduler(time);
+        this.self = self;
+        this.outbox = outbox;
+        this.time = time;
+        this.scheduler = scheduler;
     }
 
     /** Writes a message in the transaction of the caller. */

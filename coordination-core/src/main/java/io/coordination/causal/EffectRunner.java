@@ -32,17 +32,24 @@ final class EffectRunner implements Outlet {
     private final Observers<MessageObserver> observers;
     private final StateTransfers transfers;
 
-    EffectRunner(SynchronizerBuilder from, Stepper stepper, Observers<MessageObserver> observers, Payloads payloads) {
+    EffectRunner(
+            ProcessId self,
+            MessageSettings settings,
+            @Nullable Channel channel,
+            Executor workers,
+            HandlerCall call,
+            Stepper stepper,
+            Observers<MessageObserver> observers,
+            Payloads payloads) {
         this.stepper = stepper;
         this.observers = observers;
-        self = from.self;
-        channel = from.channel;
-        workers = from.workers();
-        broadcast = new Broadcast(from.self, from.settings, this);
-        publications = new Publications(broadcast, from.settings);
-        HandlerCall call = new HandlerCall(payloads, from.deadLetters, from.kept, observers, from.time);
+        this.self = self;
+        this.channel = channel;
+        this.workers = workers;
+        broadcast = new Broadcast(self, settings, this);
+        publications = new Publications(broadcast, settings);
         queues = new SubscriberQueues(workers, call, stepper, broadcast.deliveries::handled);
-        transfers = new StateTransfers(from.self, payloads);
+        transfers = new StateTransfers(self, payloads);
     }
 
     @Override

@@ -51,7 +51,9 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         Scheduler scheduler = from.scheduler != null ? from.scheduler : new SystemScheduler(from.time);
         ownScheduler = from.scheduler != null ? null : scheduler;
         stepper = new Stepper(from.time, scheduler, this::settle);
-        effects = new EffectRunner(from, stepper, observers, payloads);
+        HandlerCall call = new HandlerCall(payloads, from.deadLetters, from.kept, observers, from.time);
+        effects =
+                new EffectRunner(from.self, from.settings, channel, from.workers(), call, stepper, observers, payloads);
         broadcast = effects.broadcast;
         publications = effects.publications;
         queues = effects.queues;

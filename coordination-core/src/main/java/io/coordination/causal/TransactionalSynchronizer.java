@@ -2,6 +2,7 @@ package io.coordination.causal;
 
 import io.coordination.Transactions;
 import io.coordination.channel.Body;
+import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.Workers;
 import java.time.Duration;
 import java.util.Map;
@@ -34,7 +35,17 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
         Refusals refusals = new Refusals(from.allObservers());
         payloads = new Payloads(from.codec, refusals);
         committed = new CommittedMessages(target, refusals, from.settings.unhandledBytes());
-        durable = topics.containsValue(Publishing.DURABLE) ? new DurableMessages(target, refusals, from) : null;
+        durable = topics.containsValue(Publishing.DURABLE)
+                ? new DurableMessages(
+                        target,
+                        refusals,
+                        from.settings.unhandledBytes(),
+                        from.self,
+                        Objects.requireNonNull(
+                                from.outbox, "Durable messages need an outbox: SynchronizerBuilder.outbox"),
+                        from.time,
+                        from.scheduler != null ? from.scheduler : new SystemScheduler(from.time))
+                : null;
         abandoned =
                 durable == null ? null : new AbandonedMessages(durable, Objects.requireNonNull(from.locks, "locks"));
         farewell = from.farewell;

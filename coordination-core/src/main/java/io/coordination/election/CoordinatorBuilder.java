@@ -23,22 +23,20 @@ public final class CoordinatorBuilder {
 
     private static final int MOST_GROUPS = 1_000;
 
-    final ProcessId self;
-    final DistributedLockManager locks;
-    final SortedMap<String, GroupSettings> groups = new TreeMap<>();
-    final List<ElectionObserver> observers = new ArrayList<>(List.of(new ElectionLog()));
+    private final ProcessId self;
+    private final DistributedLockManager locks;
+    private final SortedMap<String, GroupSettings> groups = new TreeMap<>();
+    private final List<ElectionObserver> observers = new ArrayList<>(List.of(new ElectionLog()));
 
-    @Nullable
-    Channel channel;
+    private @Nullable Channel channel;
 
-    Supplier<VectorClock> clock = VectorClock::empty;
-    IntSupplier load = () -> -1;
-    TimeSource time = new SystemTimeSource();
+    private Supplier<VectorClock> clock = VectorClock::empty;
+    private IntSupplier load = () -> -1;
+    private TimeSource time = new SystemTimeSource();
 
-    @Nullable
-    Scheduler scheduler;
+    private @Nullable Scheduler scheduler;
 
-    Executor callbacks = Workers.onDemand("coordination-election");
+    private Executor callbacks = Workers.onDemand("coordination-election");
 
     /** Builds a coordinator without groups. The lock manager is not closed with it. */
     public CoordinatorBuilder(ProcessId self, DistributedLockManager locks) {
@@ -101,6 +99,7 @@ public final class CoordinatorBuilder {
         if (channel != null && !groups.isEmpty()) {
             WarmUp.once();
         }
-        return new LeaseCoordinator(this);
+        return new LeaseCoordinator(
+                new Participant(self, locks, channel, clock, load, time), groups, scheduler, callbacks, observers);
     }
 }

@@ -36,7 +36,7 @@ final class GroupMember implements ElectionOutlet {
     final String group;
     private final Election election;
     private final GroupSettings settings;
-    private final CoordinatorBuilder from;
+    private final Participant participant;
     private final Stepper stepper;
     private final Listeners listeners;
     private final Observers<ElectionObserver> observers;
@@ -54,19 +54,21 @@ final class GroupMember implements ElectionOutlet {
     GroupMember(
             String group,
             GroupSettings settings,
-            CoordinatorBuilder from,
+            Participant participant,
             Stepper stepper,
             Listeners listeners,
             Observers<ElectionObserver> observers) {
         this.group = group;
         this.settings = settings;
-        this.from = from;
+        this.participant = participant;
         this.stepper = stepper;
         this.listeners = listeners;
         this.observers = observers;
-        this.lookAt = from.channel == null || from.channel.discovers() ? from.time.nanos() : Alarm.NEVER;
-        this.startedAt = from.time.now().micros() / 1_000;
-        this.election = new Election(group, settings, from.self, this);
+        this.lookAt = participant.channel() == null || participant.channel().discovers()
+                ? participant.time().nanos()
+                : Alarm.NEVER;
+        this.startedAt = participant.time().now().micros() / 1_000;
+        this.election = new Election(group, settings, participant.self(), this);
     }
 
     /** The leadership of this instance, which may have ended; null if it does not lead. */
@@ -92,7 +94,7 @@ final class GroupMember implements ElectionOutlet {
         if (stopBy != Alarm.NEVER && stopping != null) {
             boolean isLate = stopBy <= now;
             if (isLate && !stopping.isIdle()) {
-                Leader late = new Leader(from.self, stopping.term());
+                Leader late = new Leader(participant.self(), stopping.term());
                 int bodies = stopping.bodies.size();
                 int open = stopping.listeners;
                 tell(observer -> observer.notStopped(group, late, bodies, open));
@@ -110,7 +112,8 @@ final class GroupMember implements ElectionOutlet {
     /** Asks the store who leads. The leader may have no link to this process. The store tells it while it waits for the lease. */
     private void lookForLeader() {
         if (election.phase == Phase.DECIDED) {
-            stepper.afterwards(() -> from.locks
+            stepper.afterwards(() -> participant
+                    .locks()
                     .status(leaderLease())
                     .map(LockStatus::elsewhere)
                     .ifPresent(leader -> stepper.act(now -> {
@@ -195,7 +198,7 @@ final class GroupMember implements ElectionOutlet {
 
     @Override
     public void send(ProcessId to, ElectionMessage message) {
-        Channel channel = from.channel;
+        Channel channel = participant.channel();
         if (channel != null) {
             stepper.afterwards(() -> channel.send(
                     to.nodeId(), Lane.CONTROL, ELECTION, ElectionWire.write(new ElectionWire.Letter(group, message))));
@@ -206,7 +209,7 @@ final class GroupMember implements ElectionOutlet {
     public void takeLock() {
         lock = new WantedLease(stepper);
         lock.take(
-                from.locks,
+                participant.locks(),
                 Resource.of("election", group),
                 options(LOCK_LEASE.plus(settings.window()), settings.window().multipliedBy(2)),
                 (taken, now) -> election.at(now).lockTaken(taken.token().value()),
@@ -225,7 +228,7 @@ final class GroupMember implements ElectionOutlet {
     public void takeLease(Duration waitAtMost) {
         releaseLease();
         lease = new WantedLease(stepper);
-        lease.take(from.locks, leaderLease(), options(settings.lease(), waitAtMost), this::leads, this::lost);
+        lease.take(participant.locks(), leaderLease(), options(settings.lease(), waitAtMost), this::leads, this::lost);
     }
 
     private Resource leaderLease() {
@@ -258,13 +261,18 @@ final class GroupMember implements ElectionOutlet {
 
     @Override
     public void stop() {
-        stopBy = from.time.nanos() + settings.stopWithin().toNanos();
+        stopBy = participant.time().nanos() + settings.stopWithin().toNanos();
         revoke(term);
     }
 
     @Override
     public Answer answer(long number, @Nullable Integer priority) {
-        return new Answer(number, priority, from.clock.get(), startedAt, from.load.getAsInt());
+        return new Answer(
+                number,
+                priority,
+                participant.clock().get(),
+                startedAt,
+                participant.load().getAsInt());
     }
 
     @Override

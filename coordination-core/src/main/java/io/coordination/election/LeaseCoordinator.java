@@ -16,6 +16,7 @@ import io.coordination.time.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -45,18 +47,23 @@ final class LeaseCoordinator implements InstanceCoordinator {
     private boolean isPaused;
     private boolean isClosed;
 
-    LeaseCoordinator(CoordinatorBuilder from) {
-        channel = from.channel;
-        Scheduler scheduler = from.scheduler != null ? from.scheduler : new SystemScheduler(from.time);
-        ownScheduler = from.scheduler != null ? null : scheduler;
-        stepper = new Stepper(from.time, scheduler, this::settle);
-        listeners = new Listeners(from.callbacks);
-        List<ElectionObserver> all = new ArrayList<>(from.observers);
+    LeaseCoordinator(
+            Participant participant,
+            Map<String, GroupSettings> settingsByGroup,
+            @Nullable Scheduler shared,
+            Executor callbacks,
+            List<ElectionObserver> observing) {
+        channel = participant.channel();
+        Scheduler scheduler = shared != null ? shared : new SystemScheduler(participant.time());
+        ownScheduler = shared != null ? null : scheduler;
+        stepper = new Stepper(participant.time(), scheduler, this::settle);
+        listeners = new Listeners(callbacks);
+        List<ElectionObserver> all = new ArrayList<>(observing);
         all.add(listeners);
         Observers<ElectionObserver> observers = new Observers<>(all);
-        from.groups.forEach((name, settings) ->
-                groups.put(name, new GroupMember(name, settings, from, stepper, listeners, observers)));
-        stopWithin = from.groups.values().stream()
+        settingsByGroup.forEach((name, settings) ->
+                groups.put(name, new GroupMember(name, settings, participant, stepper, listeners, observers)));
+        stopWithin = settingsByGroup.values().stream()
                 .map(GroupSettings::stopWithin)
                 .max(Duration::compareTo)
                 .orElse(Duration.ZERO);

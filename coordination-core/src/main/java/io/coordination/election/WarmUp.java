@@ -7,9 +7,11 @@ import io.coordination.election.ElectionMessage.Answer;
 import io.coordination.election.ElectionMessage.Call;
 import io.coordination.election.ElectionMessage.Decided;
 import io.coordination.lock.LockManagerBuilder;
+import io.coordination.runtime.SystemTimeSource;
 import io.coordination.time.Scheduler;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -47,12 +49,10 @@ final class WarmUp {
                 .scheduler(never)
                 .executor(Runnable::run)
                 .build()) {
-            CoordinatorBuilder builder = new CoordinatorBuilder(self, locks)
-                    .group(GROUP, GroupSettings.defaults())
-                    .scheduler(never)
-                    .callbacks(Runnable::run);
-            builder.observers.clear();
-            LeaseCoordinator coordinator = new LeaseCoordinator(builder);
+            Participant participant =
+                    new Participant(self, locks, null, VectorClock::empty, () -> -1, new SystemTimeSource());
+            LeaseCoordinator coordinator = new LeaseCoordinator(
+                    participant, Map.of(GROUP, GroupSettings.defaults()), never, Runnable::run, List.of());
             Object unused = coordinator.watch(new LeadershipListener() {});
             coordinator.start();
             coordinator.linksChanged(null, other);

@@ -1,10 +1,14 @@
 package io.coordination.lock;
 
 import io.coordination.time.Moment;
+import io.coordination.time.TimeSource;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,12 +21,23 @@ final class LeaseHandle implements Lease {
             AtomicIntegerFieldUpdater.newUpdater(LeaseHandle.class, "closed");
 
     private final Grant grant;
-    private final StripedLockManager manager;
+    private final Manager manager;
 
     /** 1 once closed. Changed through {@link #CLOSED} only. */
     private volatile int closed;
 
-    LeaseHandle(Grant grant, StripedLockManager manager) {
+    /**
+     * The parts of a manager that its handles use.
+     *
+     * @param callbacks wraps a task on the calling thread, so that it later runs where callbacks of users run
+     */
+    record Manager(
+            TimeSource time,
+            Function<Resource, Stripe> stripes,
+            ThreadFrames frames,
+            UnaryOperator<Runnable> callbacks) {}
+
+    LeaseHandle(Grant grant, Manager manager) {
         this.grant = grant;
         this.manager = manager;
     }
@@ -47,7 +62,8 @@ final class LeaseHandle implements Lease {
         if (!grant.isOver() && !isClosed()) {
             Moment now = manager.time.now();
             if (grant.tenure.isOver(now)) {
-                manager.seenToBeOver(grant, now);
+                // That is final, whatever the clock says next
+                step((lock, later) -> lock.loseIfOver(now));
             }
         }
         LeaseState state = grant.state();
@@ -77,7 +93,7 @@ final class LeaseHandle implements Lease {
     @Override
     public void onLost(Consumer<? super LeaseLoss> listener) {
         Objects.requireNonNull(listener, "listener");
-        Runnable callback = manager.callback(() -> tell(listener, Objects.requireNonNull(grant.loss())));
+        Runnable callback = manager.callbacks.apply(() -> tell(listener, Objects.requireNonNull(grant.loss())));
         grant.lossListeners().add(loss -> callback.run());
     }
 
@@ -85,7 +101,7 @@ final class LeaseHandle implements Lease {
     public void holdFor(Duration atLeast, Duration atMost) {
         LockOptions times = grant.waiter.options.withMinimumHold(atLeast).withMaximumHold(atMost);
         ensureHeld();
-        manager.holdFor(grant, times);
+        step((lock, now) -> grant.holdFor(times, now));
         ensureHeld();
     }
 
@@ -108,8 +124,12 @@ final class LeaseHandle implements Lease {
     @Override
     public void close() {
         if (CLOSED.compareAndSet(this, 0, 1) && grant.closeHandle()) {
-            manager.released(grant);
+            step((lock, now) -> lock.released(grant, now));
         }
+    }
+
+    private void step(BiConsumer<ResourceLock, Moment> step) {
+        manager.stripes.apply(resource()).stepIfPresent(resource(), step);
     }
 
     boolean isClosed() {

@@ -33,7 +33,7 @@ final class StripedLockManager implements DistributedLockManager {
 
     private static final int STRIPES = 64;
 
-    final TimeSource time;
+    private final TimeSource time;
     private final Executor executor;
     private final UnaryOperator<Runnable> decorator;
     private final LockOptions defaults;
@@ -45,7 +45,8 @@ final class StripedLockManager implements DistributedLockManager {
     private final Alarm alarm;
     private final EffectRunner runner;
     private final Stripe[] stripes = new Stripe[STRIPES];
-    final ThreadFrames frames = new ThreadFrames();
+    private final ThreadFrames frames = new ThreadFrames();
+    private final LeaseHandle.Manager forHandles;
     private final WakeUps.@Nullable Subscription wakeUps;
 
     StripedLockManager(LockManagerBuilder from, LeaseStore store, Tickets tickets) {
@@ -60,6 +61,7 @@ final class StripedLockManager implements DistributedLockManager {
         this.ownScheduler = from.scheduler != null ? null : scheduler;
         this.census = new Census(from.maximumWaiting, from.maximumResources);
         this.runner = new EffectRunner(store, from.observers, census, this::stripe);
+        this.forHandles = new LeaseHandle.Manager(time, this::stripe, frames, this::callback);
         this.alarm = new Alarm(scheduler, this::tick);
         Arrays.setAll(stripes, i -> new Stripe(time, tickets, runner::run, alarm, census));
         this.wakeUps = from.wakeUps == null
@@ -235,28 +237,9 @@ final class StripedLockManager implements DistributedLockManager {
         }
     }
 
-    // ---- for handles and frames
-
-    /** Runs a task where callbacks of users run, wrapped by the decorator on this thread. */
-    Runnable callback(Runnable task) {
+    private Runnable callback(Runnable task) {
         Runnable decorated = decorated(task);
         return () -> executor.execute(decorated);
-    }
-
-    void released(Grant grant) {
-        Resource resource = grant.waiter.resource;
-        stripe(resource).stepIfPresent(resource, (lock, now) -> lock.released(grant, now));
-    }
-
-    void holdFor(Grant grant, LockOptions times) {
-        Resource resource = grant.waiter.resource;
-        stripe(resource).stepIfPresent(resource, (lock, now) -> grant.holdFor(times, now));
-    }
-
-    /** A reader of the clock has seen that the lease is over. That is final, whatever the clock says next. */
-    void seenToBeOver(Grant grant, Moment at) {
-        Resource resource = grant.waiter.resource;
-        stripe(resource).stepIfPresent(resource, (lock, now) -> lock.loseIfOver(at));
     }
 
     // ---- waiting
@@ -315,7 +298,7 @@ final class StripedLockManager implements DistributedLockManager {
             Duration waited = Duration.ofNanos(Math.max(0, time.nanos() - waiter.since.nanos()));
             throw new LockNotAcquiredException(waiter.resource, refusal, waited);
         }
-        return new LeaseHandle((Grant) outcome, this);
+        return new LeaseHandle((Grant) outcome, forHandles);
     }
 
     private void giveUp(Waiter waiter) {

@@ -183,7 +183,8 @@ final class Lifecycle {
         for (Turn turn = turns.book.nextExpired(now.nanos());
                 turn != null;
                 turn = turns.book.nextExpired(now.nanos())) {
-            Throwable why = OperationTimeoutException.queued(turn, OperationReports.waited(turn, now));
+            Throwable why = OperationTimeoutException.queued(
+                    turn.operation.name(), turn.id, OperationReports.waited(turn, now));
             turns.endUnbegun(turn, new Ending(OperationOutcome.EXPIRED, why, now.nanos()));
         }
     }

@@ -20,24 +20,25 @@ public final class OperationTimeoutException extends CoordinationException {
     private final Duration elapsed;
     private final Phase phase;
 
-    private OperationTimeoutException(Turn turn, String message, Duration elapsed, Phase phase) {
+    private OperationTimeoutException(String id, String message, Duration elapsed, Phase phase) {
         super(message, null);
-        this.id = turn.id;
+        this.id = id;
         this.elapsed = elapsed;
         this.phase = phase;
     }
 
-    static OperationTimeoutException queued(Turn turn, Duration waited) {
-        String message = "The turn of the operation " + turn + " did not come within " + waited.toMillis()
+    static OperationTimeoutException queued(String name, String id, Duration waited) {
+        String message = "The turn of the operation " + name + " (" + id + ") did not come within " + waited.toMillis()
                 + " ms. Its body never ran. Allow more time in the queue, or more operations at a time.";
-        return new OperationTimeoutException(turn, message, waited, Phase.QUEUED);
+        return new OperationTimeoutException(id, message, waited, Phase.QUEUED);
     }
 
-    static OperationTimeoutException running(Turn turn, Duration ran, boolean isUndone) {
-        String message = "The operation " + turn + " did not end within " + ran.toMillis() + " ms. It was told to stop"
+    static OperationTimeoutException running(String name, String id, Duration ran, boolean isUndone) {
+        String message = "The operation " + name + " (" + id + ") did not end within " + ran.toMillis()
+                + " ms. It was told to stop"
                 + (isUndone ? "; its rollback runs after it has returned" : ", and has no rollback: what it did stays")
                 + ". Raise its time-out, or make it heed interrupts.";
-        return new OperationTimeoutException(turn, message, ran, Phase.RUNNING);
+        return new OperationTimeoutException(id, message, ran, Phase.RUNNING);
     }
 
     /** {@return the id of the operation} */

@@ -273,7 +273,10 @@ final class Run {
     List<Due> tick(long now) {
         if (outcome == null && now >= bodyBy && at != At.END) {
             Duration ran = Duration.ofNanos(now - begunAt);
-            cancel(OperationOutcome.TIMED_OUT, OperationTimeoutException.running(turn, ran, mayBeUndone()), now);
+            cancel(
+                    OperationOutcome.TIMED_OUT,
+                    OperationTimeoutException.running(turn.operation.name(), turn.id, ran, mayBeUndone()),
+                    now);
             return List.of(Due.TELL, Due.STOP_BODY);
         }
         if (at == At.UNDO && undoing.isToStop(now)) {

@@ -34,11 +34,18 @@ final class StepLock {
 
     private int waiting;
 
-    StepLock(OperationExecutorBuilder builder, Alarm alarm, Executor callbacks, Consumer<OperationCall<?>> workers) {
-        this.lifecycle = new Lifecycle(new Turns(builder.turnRules()), builder.stallThreshold);
-        this.shutDown = new ShutDown(builder.shutDownTimeout);
-        this.time = builder.timeSource;
-        this.observers = new ObserverQueue(builder.observers);
+    StepLock(
+            Lifecycle lifecycle,
+            ShutDown shutDown,
+            TimeSource time,
+            ObserverQueue observers,
+            Alarm alarm,
+            Executor callbacks,
+            Consumer<OperationCall<?>> workers) {
+        this.lifecycle = lifecycle;
+        this.shutDown = shutDown;
+        this.time = time;
+        this.observers = observers;
         this.alarm = alarm;
         this.targets = new AfterStep.Targets(lifecycle, observers, alarm, callbacks, workers, this::moved);
     }

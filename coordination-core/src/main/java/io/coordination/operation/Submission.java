@@ -25,21 +25,29 @@ final class Submission {
     private final OperationOptions defaultOptions;
     private final OperationSurroundings surroundings;
     private final @Nullable DistributedLockManager locks;
-    private final WhenFull whenFull;
-    private final Duration offerTimeout;
+    /** Zero if a full queue refuses at once. */
+    private final Duration waitForRoom;
+
     private final Duration stallThreshold;
     private final AtomicLong numbers = new AtomicLong();
 
-    Submission(OperationCall.Owner owner, StepLock steps, CallingThreads threads, OperationExecutorBuilder builder) {
+    Submission(
+            OperationCall.Owner owner,
+            StepLock steps,
+            CallingThreads threads,
+            OperationOptions defaultOptions,
+            OperationSurroundings surroundings,
+            @Nullable DistributedLockManager locks,
+            Duration waitForRoom,
+            Duration stallThreshold) {
         this.owner = owner;
         this.steps = steps;
         this.threads = threads;
-        this.defaultOptions = builder.defaultOptions;
-        this.surroundings = builder.surroundings;
-        this.locks = builder.locks;
-        this.whenFull = builder.whenFull;
-        this.offerTimeout = builder.offerTimeout;
-        this.stallThreshold = builder.stallThreshold;
+        this.defaultOptions = defaultOptions;
+        this.surroundings = surroundings;
+        this.locks = locks;
+        this.waitForRoom = waitForRoom;
+        this.stallThreshold = stallThreshold;
     }
 
     <T extends @Nullable Object> OperationCall<T> create(Operation<T> operation, boolean boundToThread) {
@@ -93,7 +101,7 @@ final class Submission {
             List<OperationHandle<?>> handles,
             @Nullable OperationCall<?> within,
             AfterStep after) {
-        long left = offerTimeout.toNanos();
+        long left = waitForRoom.toNanos();
         while (true) {
             // Checked each time: an operation to join may have been submitted during the wait.
             List<OperationCall<?>> added = new ArrayList<>(calls.size());
@@ -105,13 +113,12 @@ final class Submission {
                 }
             }
             Admission admission = added.isEmpty() ? new Admission.Entered() : admit(added, within, after);
-            boolean waits = whenFull == WhenFull.WAIT
-                    && within == null
+            boolean waits = within == null
                     && left > 0
                     && admission instanceof Refused refused
                     && refused.reason() == Reason.QUEUE_FULL;
             if (!waits) {
-                if (left < offerTimeout.toNanos()) {
+                if (left < waitForRoom.toNanos()) {
                     // The step began before the wait. An operation that begins now has waited until now.
                     steps.lifecycle.endStep(steps.time.now(), after);
                 }

@@ -7,6 +7,7 @@ import io.coordination.runtime.Workers;
 import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
 import io.coordination.time.Scheduler;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -45,13 +46,28 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         scheduler = Objects.requireNonNullElseGet(builder.scheduler, () -> new SystemScheduler(builder.timeSource));
         Executor onDemand = Workers.onDemand("coordination-" + name);
         Executor callbacks = Callbacks.on(Objects.requireNonNullElse(builder.callbacks, onDemand));
-        steps = new StepLock(builder, new Alarm(scheduler, this::ring), callbacks, this::runOnWorker);
+        steps = new StepLock(
+                new Lifecycle(new Turns(builder.turnRules()), builder.stallThreshold),
+                new ShutDown(builder.shutDownTimeout),
+                builder.timeSource,
+                new ObserverQueue(builder.observers),
+                new Alarm(scheduler, this::ring),
+                callbacks,
+                this::runOnWorker);
         lifecycle = steps.lifecycle;
         shutDown = steps.shutDown;
         threads = new CallingThreads(steps);
         runner = new CallRunner(steps, threads, scheduler, Objects.requireNonNullElse(builder.workers, onDemand));
         lending = new TurnLending(steps, threads, runner);
-        submission = new Submission(this, steps, threads, builder);
+        submission = new Submission(
+                this,
+                steps,
+                threads,
+                defaultOptions,
+                builder.surroundings,
+                builder.locks,
+                builder.whenFull == WhenFull.WAIT ? builder.offerTimeout : Duration.ZERO,
+                builder.stallThreshold);
         nesting = new Nesting(steps, submission, lending, runner);
     }
 

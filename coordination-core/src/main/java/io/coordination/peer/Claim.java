@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Claim {
 
-    final Requester requester;
+    final Requests requests;
+    private final Consumer<Resource> hints;
+    private final Consumer<Claim> onEnd;
     final Resource resource;
     final Ticket ticket;
     private final long lease;
@@ -53,14 +55,16 @@ final class Claim {
     /** Only an answer to a request with this stamp or a later one renews the lease. */
     long renewStamp = Long.MIN_VALUE;
 
-    Claim(Requester requester, LeaseRequest request, Moment now) {
-        this.requester = requester;
+    Claim(Requests requests, Consumer<Resource> hints, Consumer<Claim> onEnd, LeaseRequest request, Moment now) {
+        this.requests = requests;
+        this.hints = hints;
+        this.onEnd = onEnd;
         this.resource = request.resource();
         this.ticket = request.ticket();
         this.lease = request.lease().toNanos();
-        this.freeMark = requester.lastStamp;
+        this.freeMark = requests.lastStamp;
         this.base = freshBase(now);
-        this.votes = new Votes(requester.member.group());
+        this.votes = new Votes(requests.member.group());
     }
 
     // ---- from the one who wants
@@ -71,7 +75,7 @@ final class Claim {
         if (isHeld()) {
             replies.granted();
             if (isDueForRenewal(now)) {
-                renewStamp = requester.lastStamp + 1;
+                renewStamp = requests.lastStamp + 1;
                 askAll(now);
             }
         } else if (nextAsk == Timers.NEVER) {
@@ -86,12 +90,12 @@ final class Claim {
         if (over || disowned || !isHeld()) {
             answer.accept(new RenewAnswer.NotHeld());
             if (disowned) {
-                requester.end(this, null, now);
+                release(null, now);
             }
             return;
         }
         replies.toRenew(answer, now);
-        renewStamp = requester.lastStamp + 1;
+        renewStamp = requests.lastStamp + 1;
         askAll(now);
     }
 
@@ -105,11 +109,12 @@ final class Claim {
     }
 
     void release(@Nullable String next, Moment now) {
+        onEnd.accept(this);
         over = true;
         replies.released();
-        Moment stamp = requester.stamp(now);
+        Moment stamp = requests.stamp(now);
         for (Vote vote : votes) {
-            requester.send(vote.voter, new Free(resource, stamp, next));
+            requests.send(vote.voter, new Free(resource, stamp, next));
         }
     }
 
@@ -149,7 +154,7 @@ final class Claim {
     void wanted(Vote vote, Wanted wanted, Moment now) {
         if (isHeld()) {
             vote.othersWait = true;
-            requester.hints.accept(resource);
+            hints.accept(resource);
         } else if (wanted.head().compareTo(ticket) < 0) {
             yieldTo(vote, now);
         }
@@ -158,7 +163,7 @@ final class Claim {
     void tick(Moment now) {
         replies.decide(now);
         if (isHeld() && !collected && collectBy <= now.nanos()) {
-            requester.end(this, null, now);
+            release(null, now);
         } else if (nextAsk <= now.nanos()) {
             askAgain(now);
         }
@@ -189,7 +194,7 @@ final class Claim {
 
     /** So many different voters, with the same base. */
     int quorum() {
-        return requester.member.group().quorum();
+        return requests.member.group().quorum();
     }
 
     long authority() {
@@ -202,26 +207,26 @@ final class Claim {
         return echo != null
                 && echo.nanos() > freeMark
                 && echo.nanos() >= vote.yieldMark
-                && vote.incarnation >= requester.member.known().of(vote.voter);
+                && vote.incarnation >= requests.member.known().of(vote.voter);
     }
 
     boolean isNews(Vote vote, long incarnation, Grant grant) {
-        return incarnation >= requester.member.known().of(vote.voter)
+        return incarnation >= requests.member.known().of(vote.voter)
                 && grant.echo().nanos() > freeMark
                 && grant.echo().nanos() >= vote.yieldMark
-                && grant.echo().nanos() <= requester.lastStamp
+                && grant.echo().nanos() <= requests.lastStamp
                 && (vote.echo == null || vote.echo.nanos() < grant.echo().nanos() || vote.incarnation < incarnation);
     }
 
     /** Each tenure has a base of its own, above all floors that this process has heard of. */
     long freshBase(Moment now) {
-        return requester.nextBase(ticket, now);
+        return requests.nextBase(ticket, now);
     }
 
     /** The first thing in every step, so that nothing that comes late revives a lease. */
     void check(Moment now) {
         if (!over && countsFrom != null && now.nanosSince(countsFrom) >= lasts()) {
-            requester.end(this, null, now);
+            release(null, now);
         }
     }
 
@@ -233,9 +238,9 @@ final class Claim {
     // ---- steps
 
     void yieldTo(Vote vote, Moment now) {
-        Moment stamp = requester.stamp(now);
+        Moment stamp = requests.stamp(now);
         vote.yielded(stamp);
-        requester.send(vote.voter, ask(stamp, true));
+        requests.send(vote.voter, ask(stamp, true));
     }
 
     private void evaluate(Moment now) {
@@ -254,7 +259,7 @@ final class Claim {
                 nextAsk = Timers.NEVER;
                 collectBy = now.nanos() + times().reservation();
                 if (!replies.isAwaited()) {
-                    requester.hints.accept(resource);
+                    hints.accept(resource);
                 }
                 return;
             }
@@ -293,11 +298,11 @@ final class Claim {
     }
 
     private void ask(Predicate<Vote> whom, Moment now) {
-        if (requester.whyNotAsking.get() == null) {
-            Moment stamp = requester.stamp(now);
+        if (requests.whyNotAsking.get() == null) {
+            Moment stamp = requests.stamp(now);
             for (Vote vote : votes) {
                 if (whom.test(vote)) {
-                    requester.send(vote.voter, ask(stamp, false));
+                    requests.send(vote.voter, ask(stamp, false));
                 }
             }
         }
@@ -319,6 +324,6 @@ final class Claim {
     }
 
     PeerTimes times() {
-        return requester.member.times();
+        return requests.member.times();
     }
 }

@@ -90,9 +90,9 @@ final class MessageReader extends WireReader {
         Standing standing = standing(0);
         int flags = choice(3);
         Map<String, Long> coldVector = (flags & 2) == 0 ? null : incarnations();
-        int parts = (int) number(StateParts.MOST);
+        int parts = (int) number(State.MOST_PARTS);
         int part = (int) number(parts - 1L);
-        int count = count(StateParts.MOST_LEASES, StateParts.LEAST_BYTES_OF_A_LEASE);
+        int count = count(State.MOST_LEASES, State.LEAST_BYTES_OF_A_LEASE);
         List<KnownLease> leases = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             Resource resource = resource();

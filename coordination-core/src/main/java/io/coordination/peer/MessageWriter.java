@@ -104,9 +104,9 @@ final class MessageWriter extends WireWriter {
         if (state.coldVector() != null) {
             incarnations(state.coldVector());
         }
-        number(state.parts(), StateParts.MOST);
+        number(state.parts(), State.MOST_PARTS);
         number(state.part(), state.parts() - 1L);
-        number(state.leases().size(), StateParts.MOST_LEASES);
+        number(state.leases().size(), State.MOST_LEASES);
         state.leases().forEach(this::knownLease);
     }
 

@@ -101,7 +101,12 @@ public sealed interface PeerMessage {
             int part,
             int parts,
             List<KnownLease> leases)
-            implements PeerMessage {}
+            implements PeerMessage {
+
+        static final int MOST_PARTS = 50_000;
+        static final int MOST_LEASES = 500;
+        static final int LEAST_BYTES_OF_A_LEASE = 9;
+    }
 
     /** A lease as one voter tells it to another: without an owner it belongs to nobody. {@code echo} is the stamp of the request that it answers. */
     record KnownLease(Resource resource, @Nullable ProcessId owner, Moment echo, Ticket ticket, Duration remaining) {}

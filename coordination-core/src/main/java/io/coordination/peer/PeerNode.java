@@ -56,7 +56,7 @@ final class PeerNode {
         this.fingerprint = member.group().fingerprint();
         this.ceiling = ceiling;
         this.lastLook = now;
-        this.requester = new Requester(member, clock, this::whyNotAsking, refusals, hints);
+        this.requester = new Requester(new Requests(member, clock, this::whyNotAsking, refusals), hints);
         if (member.group().isVoter(member.node())) {
             this.voter = voter(way, now);
         }

@@ -127,13 +127,13 @@ final class Replies {
     }
 
     private NoMajorityException notEnough(Predicate<Vote> answered) {
-        Requester requester = claim.requester;
-        String reason = requester.whyNotAsking.get();
+        Requests requests = claim.requests;
+        String reason = requests.whyNotAsking.get();
         if (reason != null) {
             return NoMajorityException.mayNotAsk(claim.resource, reason);
         }
         return NoMajorityException.tooFew(
-                claim.resource, voters(answered), voters(answered.negate()), claim.quorum(), requester.refusals);
+                claim.resource, voters(answered), voters(answered.negate()), claim.quorum(), requests.refusals);
     }
 
     private List<String> voters(Predicate<Vote> which) {
@@ -142,7 +142,7 @@ final class Replies {
 
     private boolean isBlocked() {
         return claim.votes.count(vote -> vote.queued)
-                >= claim.requester.member.group().blocking();
+                >= claim.requests.member.group().blocking();
     }
 
     private boolean othersWait() {

@@ -12,43 +12,24 @@ import io.coordination.peer.PeerMessage.OfVoter;
 import io.coordination.peer.PeerMessage.Queued;
 import io.coordination.peer.PeerMessage.Stale;
 import io.coordination.peer.PeerMessage.Wanted;
-import io.coordination.time.HybridClock;
 import io.coordination.time.Moment;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The claims of one process. It forgets a resource that it neither wants nor holds. */
 final class Requester {
 
-    final Membership member;
-    private final HybridClock clock;
-
-    /** Null when the process may ask. */
-    final Supplier<@Nullable String> whyNotAsking;
-
-    /** Why voters do not listen to this process, in their own words, by node id. */
-    final Map<String, String> refusals;
-
-    final Consumer<Resource> hints;
+    private final Requests requests;
+    private final Consumer<Resource> hints;
     private final Map<Resource, Claim> claims = new HashMap<>();
     private final Timers<Resource> timers = new Timers<>();
-    long lastStamp = Long.MIN_VALUE;
 
-    Requester(
-            Membership member,
-            HybridClock clock,
-            Supplier<@Nullable String> whyNotAsking,
-            Map<String, String> refusals,
-            Consumer<Resource> hints) {
-        this.member = member;
-        this.clock = clock;
-        this.whyNotAsking = whyNotAsking;
-        this.refusals = refusals;
+    Requester(Requests requests, Consumer<Resource> hints) {
+        this.requests = requests;
         this.hints = hints;
     }
 
@@ -60,15 +41,15 @@ final class Requester {
             claim.check(now);
             if (claim.disowned && claim.ticket.equals(request.ticket())) {
                 // The manager asks for it again, so it does not act on it.
-                end(claim, null, now);
+                claim.release(null, now);
             }
         }
         if (claim == null || claim.over) {
-            claim = new Claim(this, request, now);
+            claim = new Claim(requests, hints, this::forget, request, now);
             claims.put(request.resource(), claim);
         } else if (!claim.ticket.equals(request.ticket())) {
             reply.accept(new AcquireAnswer.Busy(
-                    Duration.ofNanos(member.times().retry()), "another acquisition of this process"));
+                    Duration.ofNanos(requests.member.times().retry()), "another acquisition of this process"));
             return;
         }
         claim.acquire(reply, now);
@@ -88,19 +69,19 @@ final class Requester {
     void release(Resource resource, Ticket ticket, @Nullable String next, Moment now) {
         Claim claim = claims.get(resource);
         if (claim != null && claim.ticket.equals(ticket)) {
-            end(claim, next, now);
+            claim.release(next, now);
         }
     }
 
     // ---- from the voters
 
     void answered(ProcessId from, OfVoter answer, Moment now) {
-        member.known().learn(answer.standing().incarnations());
-        clock.observe(answer.standing().floor());
+        requests.member.known().learn(answer.standing().incarnations());
+        requests.clock.observe(answer.standing().floor());
         Claim claim = claims.get(answer.resource());
         if (claim == null) {
             if (answer instanceof Grant || answer instanceof Wanted) {
-                send(from.nodeId(), new Free(answer.resource(), stamp(now), null));
+                requests.send(from.nodeId(), new Free(answer.resource(), requests.stamp(now), null));
             }
             return;
         }
@@ -136,10 +117,10 @@ final class Requester {
 
     /** Relies on no present lease any more, see {@link Claim#disown}, and on no answer to an earlier message. */
     void disownAll(Moment now) {
-        lastStamp = Math.max(lastStamp, now.nanos());
+        requests.lastStamp = Math.max(requests.lastStamp, now.nanos());
         for (Claim claim : List.copyOf(claims.values())) {
             if (!claim.disown()) {
-                end(claim, null, now);
+                claim.release(null, now);
             }
         }
     }
@@ -159,26 +140,8 @@ final class Requester {
         return claims.size();
     }
 
-    // ---- for its claims
-
-    void send(String voter, PeerMessage message) {
-        member.out().ask(voter, message);
-    }
-
-    /** Strictly rising; may run ahead of the clock by as many nanoseconds as there were stamps in one of its ticks. */
-    Moment stamp(Moment now) {
-        lastStamp = Math.max(lastStamp + 1, now.nanos());
-        return new Moment(lastStamp, now.micros());
-    }
-
-    long nextBase(Ticket ticket, Moment now) {
-        clock.observe(ticket.micros());
-        return clock.next(now.micros());
-    }
-
-    void end(Claim claim, @Nullable String next, Moment now) {
+    private void forget(Claim claim) {
         claims.remove(claim.resource, claim);
         timers.set(claim.resource, Timers.NEVER);
-        claim.release(next, now);
     }
 }

@@ -7,7 +7,6 @@ import io.coordination.peer.PeerMessage.Free;
 import io.coordination.peer.PeerMessage.KnownLease;
 import io.coordination.peer.PeerMessage.OfRequester;
 import io.coordination.peer.PeerMessage.Read;
-import io.coordination.peer.PeerMessage.Refused;
 import io.coordination.peer.PeerMessage.Standing;
 import io.coordination.peer.PeerMessage.State;
 import io.coordination.time.Moment;
@@ -24,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Voter {
 
-    /** The voter refuses further resources beyond this many. */
-    static final int MOST_RESOURCES = 1_000_000;
+    /** The voter refuses further resources beyond this many: it could not tell them to a voter that recovers. */
+    static final int MOST_RESOURCES = State.MOST_PARTS * StateParts.LEAST_LEASES;
 
     /** Beyond this many that wait for the disk, further ones are not taken up, and ask again. */
     private static final int MOST_UNCOVERED = 1_000;
@@ -42,15 +41,15 @@ final class Voter {
 
     private final List<Uncovered> uncovered = new ArrayList<>();
     private long nextSwap;
-    private long floorOfAll;
+    private final Answers answers;
 
     /** @param floor no base at or below it is granted */
     Voter(Membership member, Recovery recovery, Ceiling ceiling, long floor, Moment now) {
         this.member = member;
         this.recovery = recovery;
         this.ceiling = ceiling;
-        this.floorOfAll = Math.max(0, floor);
-        this.nextSwap = now.nanos() + times().keep();
+        this.answers = new Answers(member, Math.max(0, floor));
+        this.nextSwap = now.nanos() + member.times().keep();
     }
 
     // ---- events
@@ -61,7 +60,7 @@ final class Voter {
         }
         String reason = whyRefused(from, ask);
         if (reason != null) {
-            refuse(from, reason);
+            answers.refuse(from, reason);
             return;
         }
         ceiling.want(ask.base());
@@ -75,7 +74,7 @@ final class Voter {
         }
         VoterRecord record = find(ask);
         if (record == null && size() >= MOST_RESOURCES) {
-            refuse(from, "more than " + MOST_RESOURCES + " resources are held or waited for");
+            answers.refuse(from, "more than " + MOST_RESOURCES + " resources are held or waited for");
             return;
         }
         VoterRecord asked = record == null ? make(ask.resource()) : record;
@@ -87,7 +86,7 @@ final class Voter {
         if (!ask.ticket().owner().equals(from)) {
             return "it asks with a ticket of " + ask.ticket().owner() + ". Please report this as a bug.";
         }
-        if (ask.lease().toNanos() > times().longestGrant()) {
+        if (ask.lease().toNanos() > member.times().longestGrant()) {
             return "it asks for a lease of " + ask.lease() + "; the longest that is granted is "
                     + member.group().longestGrant() + ". Give all members the same coordination.peers.grant.";
         }
@@ -106,7 +105,7 @@ final class Voter {
             if (failure == null) {
                 asked(one.from, one.ask, now);
             } else {
-                refuse(
+                answers.refuse(
                         one.from,
                         "it cannot store its token ceiling: " + failure + ". Check its data directory and the disk.");
             }
@@ -144,7 +143,9 @@ final class Voter {
         for (int part = 0; part < parts.size(); part++) {
             List<KnownLease> some = parts.get(part);
             boolean recovers = !recovery.isIn();
-            send(from, new State(read.attempt(), standing, recovers, recovery.coldVector(), part, parts.size(), some));
+            answers.send(
+                    from,
+                    new State(read.attempt(), standing, recovers, recovery.coldVector(), part, parts.size(), some));
         }
     }
 
@@ -174,7 +175,7 @@ final class Voter {
             }
         }
         if (nextSwap <= now.nanos()) {
-            nextSwap = now.nanos() + times().keep();
+            nextSwap = now.nanos() + member.times().keep();
             swap(now);
         }
     }
@@ -202,33 +203,11 @@ final class Voter {
         return record == null ? old.get(resource) : record;
     }
 
-    // ---- for its records
-
-    PeerTimes times() {
-        return member.times();
-    }
-
-    long floorOfAll() {
-        return floorOfAll;
-    }
-
-    Standing standing(long floor) {
-        return new Standing(member.known().all(), Math.max(floor, floorOfAll));
-    }
-
-    void send(ProcessId to, PeerMessage message) {
-        member.out().answer(to, message);
-    }
-
-    void refuse(ProcessId from, String reason) {
-        send(from, new Refused(member.node() + " refuses: " + reason));
-    }
-
     // ---- steps
 
     /** Adopts what the other voters have told. Its floor is at least the wall clock, if it relies on that. */
     private void enter(Moment now) {
-        floorOfAll = Math.max(floorOfAll, recovery.floor(now));
+        answers.floorOfAll = Math.max(answers.floorOfAll, recovery.floor(now));
         recovery.adopt((lease, until) -> {
             if (until > now.nanos()) {
                 VoterRecord record = record(lease.resource());
@@ -249,7 +228,7 @@ final class Voter {
     }
 
     private VoterRecord make(Resource resource) {
-        VoterRecord record = new VoterRecord(this, resource);
+        VoterRecord record = new VoterRecord(answers, resource);
         young.put(resource, record);
         return record;
     }
@@ -257,7 +236,7 @@ final class Voter {
     private void swap(Moment now) {
         old.forEach((resource, record) -> {
             if (record.isIdle(now)) {
-                floorOfAll = Math.max(floorOfAll, record.floor());
+                answers.floorOfAll = Math.max(answers.floorOfAll, record.floor());
             } else {
                 young.put(resource, record);
             }
@@ -267,7 +246,7 @@ final class Voter {
     }
 
     long highestFloor() {
-        long[] highest = {floorOfAll};
+        long[] highest = {answers.floorOfAll};
         forEach(record -> highest[0] = Math.max(highest[0], record.floor()));
         return highest[0];
     }

@@ -25,7 +25,7 @@ final class VoterRecord {
     /** Beyond this many processes that wait for one resource at one voter, further ones are turned away. */
     static final int LONGEST_QUEUE = 1_000;
 
-    private final Voter voter;
+    private final Answers answers;
     private final Resource resource;
 
     /** Sorted by ticket, one for each process. */
@@ -41,8 +41,8 @@ final class VoterRecord {
     /** Whether it is reserved for a node that was named; else it is for an entry whose base was behind. */
     private boolean reservedByName;
 
-    VoterRecord(Voter voter, Resource resource) {
-        this.voter = voter;
+    VoterRecord(Answers answers, Resource resource) {
+        this.answers = answers;
         this.resource = resource;
     }
 
@@ -70,7 +70,7 @@ final class VoterRecord {
             return;
         }
         if (known == null && queue.size() >= LONGEST_QUEUE) {
-            voter.refuse(from, "the queue for " + resource + " is full");
+            answers.refuse(from, "the queue for " + resource + " is full");
             return;
         }
         enqueue(known, from, ask, now);
@@ -172,7 +172,7 @@ final class VoterRecord {
 
     /** Tokens rise: a base at or below the floor belongs to an earlier tenure. */
     boolean isBehind(long base) {
-        return base <= Math.max(floor, voter.floorOfAll());
+        return base <= Math.max(floor, answers.floorOfAll);
     }
 
     /** Whether the owner asks for its present tenure. The base of an adopted lease is not known, so it is checked anew. */
@@ -267,7 +267,7 @@ final class VoterRecord {
         VoterLease current = lease;
         boolean isHead = !queue.isEmpty() && queue.get(0).owner.equals(asker);
         if (isHead && current != null && current.owner() != null) {
-            voter.send(current.owner(), new Wanted(resource, current.echo(), voter.standing(floor), ask.ticket()));
+            answers.send(current.owner(), new Wanted(resource, current.echo(), answers.standing(floor), ask.ticket()));
         }
     }
 
@@ -285,7 +285,7 @@ final class VoterRecord {
             }
         } else if (!isOld(current, ask.stamp())) {
             if (!confirms(current, ask) && isBehind(ask.base())) {
-                voter.send(from, new Stale(resource, ask.stamp(), voter.standing(floor)));
+                answers.send(from, new Stale(resource, ask.stamp(), answers.standing(floor)));
             } else {
                 long base = keepsBase(current, ask) ? current.base() : ask.base();
                 grant(from, ask.ticket(), ask.stamp(), base, ask.lease().toNanos(), now);
@@ -295,15 +295,17 @@ final class VoterRecord {
     }
 
     private void grant(ProcessId to, Ticket ticket, Moment stamp, long base, long leaseNanos, Moment now) {
-        long until = now.nanos() + voter.times().exclusion(leaseNanos);
+        long until = now.nanos() + answers.member.times().exclusion(leaseNanos);
         lease = new VoterLease(to, stamp, ticket, base, lease == null ? until : Math.max(lease.until(), until));
         floor = Math.max(floor, base);
-        voter.send(to, new Grant(resource, stamp, voter.standing(floor), base, !queue.isEmpty()));
+        answers.send(to, new Grant(resource, stamp, answers.standing(floor), base, !queue.isEmpty()));
     }
 
     private void enqueue(@Nullable QueueEntry known, ProcessId from, Ask ask, Moment now) {
         QueueEntry entry = new QueueEntry(
-                from, ask, now.nanos() + 3 * voter.times().keepAlive(ask.lease().toNanos()));
+                from,
+                ask,
+                now.nanos() + 3 * answers.member.times().keepAlive(ask.lease().toNanos()));
         if (known != null) {
             queue.remove(known);
             entry.reservedOnce = known.reservedOnce && known.base == ask.base();
@@ -322,21 +324,21 @@ final class VoterRecord {
         long free = current != null ? current.until() : reservedFor != null ? reservedUntil : now.nanos();
         Duration remaining = Duration.ofNanos(Math.max(0, free - now.nanos()));
         ProcessId owner = current == null ? null : current.owner();
-        voter.send(from, new Queued(resource, ask.stamp(), voter.standing(floor), remaining, owner, behindEarlier));
+        answers.send(from, new Queued(resource, ask.stamp(), answers.standing(floor), remaining, owner, behindEarlier));
         tellOwner(from, ask);
     }
 
     void tellStale(QueueEntry entry) {
         if (!entry.told) {
             entry.told = true;
-            voter.send(entry.owner, new Stale(resource, entry.stamp, voter.standing(floor)));
+            answers.send(entry.owner, new Stale(resource, entry.stamp, answers.standing(floor)));
         }
     }
 
     private void reserve(String node, boolean byName, Moment now) {
         reservedFor = node;
         reservedByName = byName;
-        reservedUntil = now.nanos() + voter.times().reservation();
+        reservedUntil = now.nanos() + answers.member.times().reservation();
     }
 
     private boolean isOwnedBy(ProcessId process) {

@@ -2,12 +2,13 @@ package io.coordination.state;
 
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseState;
-import io.coordination.state.StateMachine.Present;
+import io.coordination.runtime.SecureNonces;
 import io.coordination.state.StoredState.Pending;
 import io.coordination.state.Transition.Recovery;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +26,11 @@ final class SharedState<S, E> {
     /** Follows the name of the definition in the name of the row {@link #aside}. */
     private static final String BEGUN = ", begun";
 
-    private final SharedStates origin;
+    private static final SecureNonces NONCES = new SecureNonces();
+
+    /** Whether the definition of another instance was not reported yet. */
+    private final Predicate<String> isNews;
+
     private final SharedStateStore store;
     private final StateDefinition<S, E> definition;
     private final StateNames<S> names;
@@ -45,13 +50,13 @@ final class SharedState<S, E> {
     private @Nullable RuntimeException failure;
 
     SharedState(
-            SharedStates origin,
+            Predicate<String> isNews,
             SharedStateStore store,
             StateDefinition<S, E> definition,
             String machine,
             String key,
             @Nullable Lease lease) {
-        this.origin = origin;
+        this.isNews = isNews;
         this.store = store;
         this.definition = definition;
         this.names = definition.stored();
@@ -62,7 +67,7 @@ final class SharedState<S, E> {
         SharedStateStore alone = store.outsideOfTransactions();
         this.aside = alone == store || !definition.hasRecoveries()
                 ? null
-                : new SharedState<>(origin, alone, definition, machine + BEGUN, key, lease);
+                : new SharedState<>(isNews, alone, definition, machine + BEGUN, key, lease);
     }
 
     String name() {
@@ -124,7 +129,7 @@ final class SharedState<S, E> {
         if (stored == null) {
             return nothing();
         }
-        if (!stored.definition().equals(definition.digest()) && origin.isNews(stored.definition())) {
+        if (!stored.definition().equals(definition.digest()) && isNews.test(stored.definition())) {
             log.warn(
                     "{} was changed last by another definition than that of this instance. During an update that is to be expected; else"
                             + " instances run that do not belong together.",
@@ -177,7 +182,7 @@ final class SharedState<S, E> {
             return WriteOutcome.WRITTEN;
         }
         S to = transition.to();
-        StoredState next = with(new Pending(names.label(to), recovery.after()), names.id(origin.id(), to));
+        StoredState next = with(new Pending(names.label(to), recovery.after()), names.id(nonce(), to));
         WriteOutcome begun = aside != null && store.isInTransaction() ? beginAside(aside, next) : write(next);
         // Even if it was written, no action has run yet.
         return begun.status() == TransitionStatus.UNKNOWN
@@ -210,7 +215,7 @@ final class SharedState<S, E> {
         if (lease != null && (lease.state() == LeaseState.LOST || lease.state() == LeaseState.RELEASED)) {
             return new WriteOutcome(TransitionStatus.FENCED, null);
         }
-        String id = names.id(origin.id(), transition.to());
+        String id = names.id(nonce(), transition.to());
         return write(new StoredState(
                 names.label(transition.to()), known.version() + 1, token(), id, id, definition.digest(), null));
     }
@@ -354,7 +359,7 @@ final class SharedState<S, E> {
     }
 
     private StoredState with(@Nullable Pending change) {
-        return with(change, StateNames.again(origin.id(), known.stamp()));
+        return with(change, StateNames.again(nonce(), known.stamp()));
     }
 
     private StoredState with(@Nullable Pending change, String stamp) {
@@ -364,5 +369,9 @@ final class SharedState<S, E> {
 
     private long token() {
         return lease == null ? 0 : lease.token().value();
+    }
+
+    private static String nonce() {
+        return NONCES.get().substring(0, StateNames.RANDOM_CHARACTERS);
     }
 }

@@ -1,7 +1,6 @@
 package io.coordination.state;
 
 import io.coordination.lock.Lease;
-import io.coordination.runtime.SecureNonces;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -26,7 +25,6 @@ public final class SharedStates {
 
     private final StateManagers managers;
     private final SharedStateStore store;
-    private final SecureNonces nonces = new SecureNonces();
 
     /** Definitions of other instances that were reported. */
     private final Set<String> others = ConcurrentHashMap.newKeySet();
@@ -60,16 +58,12 @@ public final class SharedStates {
         if (!problems.isEmpty()) {
             throw new InvalidDefinitionException(definition.name(), problems);
         }
-        SharedState<S, E> shared = new SharedState<>(this, store, definition, definition.name(), key, lease);
-        return new StateMachine<>(shared.name(), definition, managers, shared.load(), shared);
+        SharedState<S, E> shared = new SharedState<>(this::isNews, store, definition, definition.name(), key, lease);
+        return new StateMachine<>(shared.name(), definition, managers.settings, shared.load(), shared);
     }
 
     /** Whether it was not reported yet that this definition is in use elsewhere. */
-    boolean isNews(String definition) {
+    private boolean isNews(String definition) {
         return others.size() < MOST_OTHERS && others.add(definition);
-    }
-
-    String id() {
-        return nonces.get().substring(0, StateNames.RANDOM_CHARACTERS);
     }
 }

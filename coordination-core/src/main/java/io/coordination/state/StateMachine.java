@@ -25,10 +25,10 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
 
     private final String name;
     private final StateDefinition<S, E> definition;
-    final StateManagers settings;
+    private final MachineSettings settings;
 
     /** Null if no other instance changes the state. */
-    final @Nullable SharedState<S, E> shared;
+    private final @Nullable SharedState<S, E> shared;
 
     /** Fair: requests are served in the order in which they came. */
     private final ReentrantLock turn = new ReentrantLock(true);
@@ -37,8 +37,8 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     private volatile Present<S> present;
     private volatile List<StateListener<S>> listeners = List.of();
 
-    /** Locked while it is read or changed. Made when it is needed, as there may be very many machines. */
-    private volatile @Nullable Deque<TransitionRecord<S>> history;
+    /** Made when it is needed, as there may be very many machines. */
+    private volatile @Nullable History<S> history;
 
     /** Requests of actions and listeners, which follow the present one. Used under the turn, as the next two fields. */
     private @Nullable Deque<TransitionRequest<S, E>> within;
@@ -46,18 +46,15 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     private long number;
 
     /** While guards are asked, they may ask for nothing themselves. */
-    boolean isAsking;
+    private boolean isAsking;
 
     /** Whether a transaction that has changed the state was rolled back: the store has another state. */
     private volatile boolean isStale;
 
-    /** State and version change together. */
-    record Present<S>(S state, long version) {}
-
     StateMachine(
             String name,
             StateDefinition<S, E> definition,
-            StateManagers settings,
+            MachineSettings settings,
             Present<S> present,
             @Nullable SharedState<S, E> shared) {
         this.name = Objects.requireNonNull(name, "name");
@@ -94,18 +91,18 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
 
     @Override
     public boolean canFire(E event) {
-        return new TransitionAttempt<>(this, new TransitionRequest<>(event, null, null), present).isAllowed();
+        TransitionRequest<S, E> request = new TransitionRequest<>(event, null, null);
+        try {
+            return choose(request, state()) != null;
+        } catch (Exception | Error failure) {
+            return false;
+        }
     }
 
     @Override
     public List<TransitionRecord<S>> history() {
-        Deque<TransitionRecord<S>> entries = history;
-        if (entries == null) {
-            return List.of();
-        }
-        synchronized (entries) {
-            return List.copyOf(entries);
-        }
+        History<S> entries = history;
+        return entries == null ? List.of() : entries.read();
     }
 
     @Override
@@ -156,7 +153,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         if (turn.isHeldByCurrentThread()) {
             defer(request);
         } else {
-            settings.workers.execute(() -> {
+            settings.workers().execute(() -> {
                 try {
                     result.complete(run(request));
                 } catch (InterruptedException | RuntimeException | Error failure) {
@@ -176,7 +173,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
             return result(TransitionStatus.REJECTED, null, null);
         }
         try {
-            if (settings.isClosed()) {
+            if (settings.closed().get()) {
                 return result(TransitionStatus.REJECTED, null, null);
             }
             TransitionResult<S> result = attempt(request);
@@ -193,8 +190,8 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
             return true;
         }
         try {
-            return waiting.incrementAndGet() <= settings.mostWaiting
-                    && turn.tryLock(settings.waitAtMost.toNanos(), TimeUnit.NANOSECONDS);
+            return waiting.incrementAndGet() <= settings.mostWaiting()
+                    && turn.tryLock(settings.waitAtMost().toNanos(), TimeUnit.NANOSECONDS);
         } finally {
             waiting.decrementAndGet();
         }
@@ -235,7 +232,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         // A callback of a rejected request may add another one
         while (!open.isEmpty()) {
             open.remove().complete(result(TransitionStatus.REJECTED, null, circle));
-            settings.observers.tell(observer -> observer.listenerFailed(this, circle));
+            settings.observers().tell(observer -> observer.listenerFailed(this, circle));
         }
     }
 
@@ -252,20 +249,19 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         if (shared != null && isStale) {
             refresh(shared);
         }
-        settings.observers.tell(observer -> observer.began(this));
-        long begun = settings.time.micros();
+        settings.observers().tell(observer -> observer.began(this));
+        long begun = settings.time().micros();
         int before = within == null ? 0 : within.size();
         Present<S> from;
-        TransitionAttempt<S, E> attempt;
         TransitionResult<S> result;
         int attempts = 0;
         do {
             from = present;
-            attempt = new TransitionAttempt<>(this, request, from);
-            result = attempt.run();
-        } while (++attempts < MOST_ATTEMPTS && isWorthAnother(attempt, result));
-        Duration took =
-                request.calledAt < 0 ? Duration.ZERO : Duration.ofNanos(settings.time.nanos() - request.calledAt);
+            result = tryFrom(from, request);
+        } while (++attempts < MOST_ATTEMPTS && isWorthAnother(request, result));
+        Duration took = request.calledAt < 0
+                ? Duration.ZERO
+                : Duration.ofNanos(settings.time().nanos() - request.calledAt);
         if (!result.isDone()) {
             rejectWithin(before);
         }
@@ -281,16 +277,49 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
                 result.cause() == null ? null : String.valueOf(result.cause()));
         remember(entry);
         request.record = entry;
-        settings.observers.tell(observer -> observer.ended(this, entry));
+        settings.observers().tell(observer -> observer.ended(this, entry));
         for (Throwable failure : result.rollbackFailures()) {
-            notUndone(entry, failure);
+            settings.observers().tell(observer -> observer.notUndone(this, entry, failure));
         }
         settle(entry, from, present);
         return result;
     }
 
-    void notUndone(TransitionRecord<S> entry, Throwable failure) {
-        settings.observers.tell(observer -> observer.notUndone(this, entry, failure));
+    private TransitionResult<S> tryFrom(Present<S> from, TransitionRequest<S, E> request) {
+        Transition<S, E> chosen;
+        isAsking = true;
+        try {
+            chosen = choose(request, from.state());
+        } catch (Exception | Error failure) {
+            // A guard that fails says neither yes nor no: later ones are not asked.
+            return result(TransitionStatus.GUARD_ERROR, request.target, failure);
+        } finally {
+            isAsking = false;
+        }
+        if (chosen == null) {
+            return refusal(request, from.state());
+        }
+        boolean cannotFail = shared == null && chosen.actions().isEmpty() && !chosen.isInternal();
+        TransitionResult<S> result = cannotFail
+                ? new TransitionResult<>(
+                        TransitionStatus.COMMITTED, from.state(), chosen.to(), from.version() + 1, null, List.of())
+                : new TransitionAttempt<>(this, settings, shared, request, from).run(chosen, key());
+        if (result.status() == TransitionStatus.COMMITTED) {
+            present = new Present<>(chosen.to(), result.version());
+        }
+        return result;
+    }
+
+    private @Nullable Transition<S, E> choose(TransitionRequest<S, E> request, S from) throws Exception {
+        return request.choose(definition.from(from), name, key(), from, settings.time());
+    }
+
+    private TransitionResult<S> refusal(TransitionRequest<S, E> request, S from) {
+        return definition.from(from).stream()
+                .filter(request::isFor)
+                .findFirst()
+                .map(first -> result(TransitionStatus.GUARD_REJECTED, first.to(), null))
+                .orElseGet(() -> result(TransitionStatus.NOT_PERMITTED, request.target, null));
     }
 
     /** Tells of a change as soon as it is known to stay. Takes it back if the transaction of the caller is rolled back. */
@@ -315,21 +344,21 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         if (entry.status() != TransitionStatus.COMMITTED) {
             return;
         }
-        settings.observers.tell(observer -> observer.changed(this, entry));
+        settings.observers().tell(observer -> observer.changed(this, entry));
         for (StateListener<S> listener : listeners) {
             try {
                 listener.onStateChange(before.state(), now.state());
             } catch (RuntimeException | Error failure) {
-                settings.observers.tell(observer -> observer.listenerFailed(this, failure));
+                settings.observers().tell(observer -> observer.listenerFailed(this, failure));
             }
         }
     }
 
     /** Whether another instance has changed the state, so that the request may succeed from the new one. */
-    private boolean isWorthAnother(TransitionAttempt<S, E> attempt, TransitionResult<S> result) {
+    private boolean isWorthAnother(TransitionRequest<S, E> request, TransitionResult<S> result) {
         return switch (result.status()) {
             case NOT_PERMITTED, GUARD_REJECTED -> hasChangedElsewhere();
-            case CONFLICT -> hasChangedElsewhere() && attempt.isRepeatable();
+            case CONFLICT -> hasChangedElsewhere() && request.isRepeatable;
             default -> false;
         };
     }
@@ -358,41 +387,22 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     }
 
     private void remember(TransitionRecord<S> entry) {
-        if (settings.history == 0) {
+        if (settings.history() == 0) {
             return;
         }
-        Deque<TransitionRecord<S>> entries = history;
+        History<S> entries = history;
         if (entries == null) {
-            history = entries = new ArrayDeque<>(2);
+            history = entries = new History<>(settings.history());
         }
-        synchronized (entries) {
-            if (entries.size() == settings.history) {
-                entries.removeFirst();
-            }
-            entries.addLast(entry);
-        }
+        entries.add(entry);
     }
 
-    // ---- for attempts
-
     /** The key of a shared state, the name of any other. */
-    String key() {
+    private String key() {
         return shared == null ? name : shared.key();
     }
 
-    WriteOutcome commit(Transition<S, E> transition) {
-        WriteOutcome outcome = shared == null ? WriteOutcome.WRITTEN : shared.commit(transition);
-        if (outcome.isWritten()) {
-            change(transition.to());
-        }
-        return outcome;
-    }
-
-    void change(S to) {
-        present = new Present<>(to, present.version() + 1);
-    }
-
-    TransitionResult<S> result(TransitionStatus status, @Nullable S to, @Nullable Throwable cause) {
+    private TransitionResult<S> result(TransitionStatus status, @Nullable S to, @Nullable Throwable cause) {
         Present<S> now = present;
         return new TransitionResult<>(status, now.state(), to, now.version(), cause, List.of());
     }

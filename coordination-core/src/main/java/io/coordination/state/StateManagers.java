@@ -12,32 +12,28 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Makes {@link AtomicStateManager}s, and has what they share: clocks, threads, bounds, observers. Threads: any. */
 public final class StateManagers implements AutoCloseable {
 
-    final TimeSource time;
-    final Scheduler scheduler;
-    final Executor workers;
-    final Observers<StateObserver> observers;
-    final int mostWaiting;
-    final Duration waitAtMost;
-    final int history;
-    final Transactions transactions;
+    final MachineSettings settings;
     private final @Nullable Scheduler ownScheduler;
-    private volatile boolean isClosed;
 
     private StateManagers(Builder from) {
-        time = from.time;
-        ownScheduler = from.scheduler == null ? new SystemScheduler(time) : null;
-        scheduler = from.scheduler == null ? Objects.requireNonNull(ownScheduler) : from.scheduler;
-        workers = from.workers;
-        observers = new Observers<>(from.observers);
-        mostWaiting = from.mostWaiting;
-        waitAtMost = from.waitAtMost;
-        history = from.history;
-        transactions = from.transactions;
+        Scheduler scheduler = from.scheduler != null ? from.scheduler : new SystemScheduler(from.time);
+        ownScheduler = from.scheduler != null ? null : scheduler;
+        settings = new MachineSettings(
+                from.time,
+                scheduler,
+                from.workers,
+                new Observers<>(from.observers),
+                from.mostWaiting,
+                from.waitAtMost,
+                from.history,
+                from.transactions,
+                new AtomicBoolean());
     }
 
     public static StateManagers create() {
@@ -69,17 +65,13 @@ public final class StateManagers implements AutoCloseable {
             throw new IllegalArgumentException("\"" + name + "\" cannot be " + state + ", version " + version
                     + ": its definition has the states " + definition.states() + ".");
         }
-        return new StateMachine<>(name, definition, this, new StateMachine.Present<>(state, version), null);
-    }
-
-    boolean isClosed() {
-        return isClosed;
+        return new StateMachine<>(name, definition, settings, new Present<>(state, version), null);
     }
 
     /** Running transitions go on. Requests that wait, and later ones, are rejected. */
     @Override
     public void close() {
-        isClosed = true;
+        settings.closed().set(true);
         if (ownScheduler != null) {
             ownScheduler.close();
         }

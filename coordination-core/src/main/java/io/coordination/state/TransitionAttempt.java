@@ -2,9 +2,7 @@ package io.coordination.state;
 
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.RunningBody;
-import io.coordination.state.StateMachine.Present;
 import io.coordination.state.Transition.Action;
-import io.coordination.state.Transition.Condition;
 import io.coordination.state.TransitionBuilder.Work;
 import io.coordination.time.Scheduler;
 import java.util.ArrayDeque;
@@ -15,11 +13,11 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** One attempt at a transition: its conditions, its actions, the change, or the rollback. On one thread, but for the time-out. */
+/** One attempt at a chosen transition: its actions, the write to the store, or the rollback. On one thread, but for the time-out. */
 final class TransitionAttempt<S, E> {
 
-    private final StateMachine<S, E> machine;
-    private final StateManagers settings;
+    private final AtomicStateManager<S, E> machine;
+    private final MachineSettings settings;
     private final @Nullable SharedState<S, E> shared;
     private final TransitionRequest<S, E> request;
     private final Present<S> from;
@@ -29,106 +27,35 @@ final class TransitionAttempt<S, E> {
 
     private @Nullable Transition<S, E> begun;
 
-    /** The first transition for the request, whether or not its conditions are true. */
-    private @Nullable Transition<S, E> first;
-
-    TransitionAttempt(StateMachine<S, E> machine, TransitionRequest<S, E> request, Present<S> from) {
+    TransitionAttempt(
+            AtomicStateManager<S, E> machine,
+            MachineSettings settings,
+            @Nullable SharedState<S, E> shared,
+            TransitionRequest<S, E> request,
+            Present<S> from) {
         this.machine = machine;
-        this.settings = machine.settings;
-        this.shared = machine.shared;
+        this.settings = settings;
+        this.shared = shared;
         this.request = request;
         this.from = from;
     }
 
-    private void noteCall() {
-        if (request.calledAt < 0) {
-            request.calledAt = settings.time.nanos();
-        }
-    }
-
-    /** Whether it can be made again from another state. */
-    boolean isRepeatable() {
-        return begun == null || begun.isRepeatable();
-    }
-
-    /** Asks the conditions, and changes nothing. */
-    boolean isAllowed() {
-        try {
-            return chosen() != null;
-        } catch (Exception | Error failure) {
-            return false;
-        }
-    }
-
-    TransitionResult<S> run() {
-        Transition<S, E> chosen;
-        machine.isAsking = true;
-        try {
-            chosen = chosen();
-        } catch (Exception | Error failure) {
-            // A guard that fails says neither yes nor no: later ones are not asked.
-            return machine.result(TransitionStatus.GUARD_ERROR, request.target, failure);
-        } finally {
-            machine.isAsking = false;
-        }
-        if (chosen != null) {
-            return run(chosen);
-        }
-        return first == null
-                ? machine.result(TransitionStatus.NOT_PERMITTED, request.target, null)
-                : machine.result(TransitionStatus.GUARD_REJECTED, first.to(), null);
-    }
-
-    private @Nullable Transition<S, E> chosen() throws Exception {
-        for (Transition<S, E> transition : machine.definition().from(from.state())) {
-            if (request.isFor(transition)) {
-                first = first == null ? transition : first;
-                if (isTrue(transition)) {
-                    return transition;
-                }
-            }
-        }
-        return null;
-    }
-
-    private boolean isTrue(Transition<S, E> transition) throws Exception {
-        if (transition.conditions().isEmpty()) {
-            return true;
-        }
-        noteCall();
-        TransitionContext<S, E> context = Context.withoutRollback(
-                machine.key(),
-                from.state(),
-                transition.to(),
-                request.event,
-                "A guard of " + machine.name() + " does nothing that could be undone.");
-        for (Condition<S, E> condition : transition.conditions()) {
-            if (!condition.guard().allows(context)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private TransitionResult<S> run(Transition<S, E> transition) {
+    /** The caller changes its own state if the result is {@link TransitionStatus#COMMITTED}. */
+    TransitionResult<S> run(Transition<S, E> transition, String key) {
         WriteOutcome beginning =
                 shared == null || transition.isInternal() ? WriteOutcome.WRITTEN : shared.begin(transition);
         if (!beginning.isWritten()) {
             return result(beginning.status(), transition, beginning.cause(), List.of());
         }
         begun = transition;
-        if (shared == null && transition.actions().isEmpty() && !transition.isInternal()) {
-            // Nothing can fail, time out, or need a rollback
-            machine.change(transition.to());
-            return result(TransitionStatus.COMMITTED, transition, null, List.of());
-        }
+        request.isRepeatable = transition.isRepeatable();
         // COMMITTED or TIMED_OUT, whichever comes first
         AtomicReference<@Nullable TransitionStatus> end = new AtomicReference<>();
-        Context<S, E> context =
-                new Context<>(machine.key(), from.state(), transition.to(), request.event, this::remember);
+        Context<S, E> context = new Context<>(key, from.state(), transition.to(), request.event, this::remember);
         Throwable failure = act(transition, context, end);
         if (failure == null && end.compareAndSet(null, TransitionStatus.COMMITTED)) {
-            WriteOutcome change = transition.isInternal() ? WriteOutcome.WRITTEN : machine.commit(transition);
+            WriteOutcome change =
+                    shared == null || transition.isInternal() ? WriteOutcome.WRITTEN : shared.commit(transition);
             if (change.isWritten()) {
                 undoIfRolledBack(context);
                 return result(
@@ -153,7 +80,8 @@ final class TransitionAttempt<S, E> {
 
     private TransitionResult<S> result(
             TransitionStatus status, Transition<S, E> to, @Nullable Throwable cause, List<Throwable> notUndone) {
-        return new TransitionResult<>(status, from.state(), to.to(), machine.version(), cause, notUndone);
+        long version = from.version() + (status == TransitionStatus.COMMITTED ? 1 : 0);
+        return new TransitionResult<>(status, from.state(), to.to(), version, cause, notUndone);
     }
 
     /** Returns what an action has thrown; null if all are done. */
@@ -162,12 +90,14 @@ final class TransitionAttempt<S, E> {
         if (transition.actions().isEmpty()) {
             return null;
         }
-        noteCall();
+        request.noteCall(settings.time());
         RunningBody body = new RunningBody();
         Scheduler.@Nullable Scheduled timeOut = transition.timeout() == null
                 ? null
-                : settings.scheduler.at(
-                        settings.time.nanos() + transition.timeout().toNanos(), () -> timeOut(transition, body, end));
+                : settings.scheduler()
+                        .at(
+                                settings.time().nanos() + transition.timeout().toNanos(),
+                                () -> timeOut(transition, body, end));
         try {
             for (Action<S, E> action : transition.actions()) {
                 action.work().run(context);
@@ -203,7 +133,7 @@ final class TransitionAttempt<S, E> {
 
     private void undoIfRolledBack(Context<S, E> context) {
         if (rollbacks != null && shared != null && shared.isInTransaction()) {
-            Object unused = settings.transactions.join(stays -> {
+            Object unused = settings.transactions().join(stays -> {
                 if (!stays) {
                     undoLater(context);
                 }
@@ -213,24 +143,25 @@ final class TransitionAttempt<S, E> {
 
     /** Returns what could not be undone. A rollback within a transaction waits for its end: it would be rolled back itself. */
     private List<Throwable> undo(Context<S, E> context) {
-        return rollbacks != null && settings.transactions.join(stays -> undoLater(context)) != null
+        return rollbacks != null && settings.transactions().join(stays -> undoLater(context)) != null
                 ? List.of()
                 : undoNow(context);
     }
 
     private void undoLater(Context<S, E> context) {
         TransitionRecord<S> entry = Objects.requireNonNull(request.record);
-        Runnable work = () -> undoNow(context).forEach(failure -> machine.notUndone(entry, failure));
-        if (settings.transactions.hasRoom()) {
+        Runnable work = () -> undoNow(context)
+                .forEach(failure -> settings.observers().tell(observer -> observer.notUndone(machine, entry, failure)));
+        if (settings.transactions().hasRoom()) {
             work.run();
         } else {
-            settings.workers.execute(work);
+            settings.workers().execute(work);
         }
     }
 
     private List<Throwable> undoNow(Context<S, E> context) {
         List<Throwable> notUndone = new ArrayList<>();
-        Runnable putBack = settings.transactions.leaveEnded();
+        Runnable putBack = settings.transactions().leaveEnded();
         // An interrupt of the caller stops actions, and not their rollback.
         InterruptibleThread shield = new InterruptibleThread();
         shield.shield();

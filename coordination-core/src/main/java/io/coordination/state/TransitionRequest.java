@@ -1,5 +1,7 @@
 package io.coordination.state;
 
+import io.coordination.time.TimeSource;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,9 @@ final class TransitionRequest<S, E> {
     /** When its first guard or action began; -1 if none did. Without them it takes no time worth a look at the clock. */
     long calledAt = -1;
 
+    /** Whether it can be tried again from another state: no action has run that may not be repeated. */
+    boolean isRepeatable = true;
+
     /** Present as soon as the request is in the history. */
     @Nullable
     TransitionRecord<S> record;
@@ -27,6 +32,38 @@ final class TransitionRequest<S, E> {
         this.event = event;
         this.target = target;
         this.result = result;
+    }
+
+    void noteCall(TimeSource time) {
+        if (calledAt < 0) {
+            calledAt = time.nanos();
+        }
+    }
+
+    /** The first transition for this request whose conditions are true; null if there is none. Throws what a guard throws. */
+    @Nullable
+    Transition<S, E> choose(List<Transition<S, E>> transitions, String name, String key, S from, TimeSource time)
+            throws Exception {
+        for (int i = 0; i < transitions.size(); i++) {
+            Transition<S, E> each = transitions.get(i);
+            if (isFor(each) && (each.conditions().isEmpty() || isAllowed(each, name, key, from, time))) {
+                return each;
+            }
+        }
+        return null;
+    }
+
+    private boolean isAllowed(Transition<S, E> transition, String name, String key, S from, TimeSource time)
+            throws Exception {
+        noteCall(time);
+        TransitionContext<S, E> context = Context.withoutRollback(
+                key, from, transition.to(), event, "A guard of " + name + " does nothing that could be undone.");
+        for (Transition.Condition<S, E> condition : transition.conditions()) {
+            if (!condition.guard().allows(context)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     boolean isFor(Transition<S, E> transition) {

@@ -92,7 +92,7 @@ final class RandomMessages {
     }
 
     private State state() {
-        int parts = 1 + (int) natural(StateParts.MOST - 1);
+        int parts = 1 + (int) natural(State.MOST_PARTS - 1);
         List<KnownLease> leases = new ArrayList<>();
         for (int left = random.nextInt(12); left > 0; left--) {
             leases.add(lease());

@@ -100,8 +100,8 @@ class StatePartsTests {
                 new Standing(incarnations, MessageWriter.MOST_BASE),
                 true,
                 incarnations,
-                StateParts.MOST - 1,
-                StateParts.MOST,
+                State.MOST_PARTS - 1,
+                State.MOST_PARTS,
                 new ArrayList<>(leases));
     }
 }

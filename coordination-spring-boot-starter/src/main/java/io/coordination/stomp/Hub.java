@@ -34,19 +34,23 @@ final class Hub {
     private final ServerSocketChannel server;
     private final Supplier<@Nullable Tls> tls;
     private final Transport.Acceptor acceptor;
-    private final StompTransport.Refusals refusals;
+    private final Refusals refusals;
     private final SocketLoop loop;
     private final OpenPipes pipes = new OpenPipes();
     private final List<Connection> connections = new ArrayList<>();
 
+    interface Refusals {
+        void refused(Cause cause, String reason, String remote);
+    }
+
     /** Listens from now on. */
     Hub(
-            StompTransport.Settings settings,
+            InetSocketAddress address,
             Supplier<@Nullable Tls> tls,
             Transport.Acceptor acceptor,
-            StompTransport.Refusals refusals,
+            Refusals refusals,
             SocketLoop loop) {
-        this.server = bind(settings);
+        this.server = bind(address);
         this.port = server.socket().getLocalPort();
         this.tls = tls;
         this.acceptor = acceptor;
@@ -55,11 +59,11 @@ final class Hub {
         loop.execute(this::startAccepting);
     }
 
-    private static ServerSocketChannel bind(StompTransport.Settings settings) {
+    private static ServerSocketChannel bind(InetSocketAddress address) {
         try {
             ServerSocketChannel server = ServerSocketChannel.open();
             try {
-                server.bind(new InetSocketAddress(settings.address(), settings.port()), Limits.CONNECTIONS);
+                server.bind(address, Limits.CONNECTIONS);
                 server.configureBlocking(false);
                 return server;
             } catch (IOException e) {
@@ -68,7 +72,7 @@ final class Hub {
             }
         } catch (IOException e) {
             throw new LinkException(
-                    "Other instances cannot dial in at port " + settings.port() + ": " + Texts.failure(e)
+                    "Other instances cannot dial in at port " + address.getPort() + ": " + Texts.failure(e)
                             + ". If another program or instance has the port, set coordination.peers.port to a free one.",
                     e);
         }

@@ -5,6 +5,7 @@ import io.coordination.channel.LinkException;
 import io.coordination.channel.Pipe;
 import io.coordination.channel.Transport;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -98,7 +99,12 @@ public final class StompTransport implements Transport {
         if (hub != null || closed.get()) {
             throw new IllegalStateException("It listens already, or is closed.");
         }
-        hub = new Hub(settings, () -> tls, acceptor, refusals, loop);
+        hub = new Hub(
+                new InetSocketAddress(settings.address(), settings.port()),
+                () -> tls,
+                acceptor,
+                refusals::refused,
+                loop);
     }
 
     @Override

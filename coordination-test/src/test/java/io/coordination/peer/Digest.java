@@ -36,7 +36,7 @@ final class Digest {
             "Replies.renew",
             "Claim.backOff",
             "PeerNode.refusals",
-            "Requester.refusals",
+            "Requests.refusals",
             "PeerNode.lastLook");
 
     /** While there is no attempt to answer, or it is held: when it would be given up, and who is in the way. */

@@ -132,7 +132,7 @@ final class Mutations {
                         Mutant.of(
                                 Claim.class,
                                 "echoes.get(quorum() - 1)",
-                                "new Moment(requester.lastStamp, $0.micros() + (requester.lastStamp - $0.nanos()) / 1_000)")),
+                                "new Moment(requests.lastStamp, $0.micros() + (requests.lastStamp - $0.nanos()) / 1_000)")),
                 common(
                         "R3 grants from before its FREE count",
                         EITHER,
@@ -168,7 +168,7 @@ final class Mutations {
                         Mutant.of(
                                 Claim.class,
                                 "RenewAnswer> answer, Moment now) {",
-                                "$0 for (Vote vote : votes) requester.send(vote.voter, new Free(resource, requester.stamp(now), null)); if (true) return;")),
+                                "$0 for (Vote vote : votes) requests.send(vote.voter, new Free(resource, requests.stamp(now), null)); if (true) return;")),
                 common(
                         "R6 a holder yields too",
                         EITHER,
@@ -176,12 +176,12 @@ final class Mutations {
                         Mutant.of(
                                 Claim.class,
                                 "vote.othersWait = true;",
-                                "$0 requester.send(vote.voter, new Ask(resource, requester.stamp(now), ticket, base, Duration.ofNanos(lease), false, true));")),
+                                "$0 requests.send(vote.voter, new Ask(resource, requests.stamp(now), ticket, base, Duration.ofNanos(lease), false, true));")),
                 common(
                         "R7 a base is used again",
                         STUCK,
                         WAITING,
-                        Mutant.of(Claim.class, "requester.nextBase(ticket, now)", "1_000_000_001")),
+                        Mutant.of(Claim.class, "requests.nextBase(ticket, now)", "1_000_000_001")),
                 common("R8 never asks again", STUCK, WAITING, Mutant.of(Claim.class, "askAgain(now);", "")),
                 common(
                         "I1 a restarted process looks like the one before",

@@ -1,7 +1,6 @@
 package io.coordination.state;
 
 import io.coordination.test.VirtualTime;
-import io.coordination.time.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -36,54 +35,15 @@ final class StateWalk {
     private final List<String> told = new ArrayList<>();
     private int actions;
     private boolean isLate;
-    private final Fault fault;
 
-    /** What the actions of the present transition have asked for. */
-    private final List<Integer> asked = new ArrayList<>();
-
-    private static final class NoTimer implements Scheduler {
-
-        @Override
-        public Scheduled at(long nanos, Runnable task) {
-            return () -> {};
-        }
-
-        @Override
-        public void close() {}
-    }
-
-    private void askAgain(TransitionStatus status) {
-        List<Integer> again = List.copyOf(asked);
-        asked.clear();
-        boolean isDone = status == TransitionStatus.COMMITTED || status == TransitionStatus.INTERNAL;
-        if (fault == Fault.KEEPS_REQUESTS_OF_FAILED_ACTIONS && !isDone) {
-            again.forEach(this::ask);
-        }
-    }
-
-    /** What is wrong with the machine. */
-    enum Fault {
-        NONE,
-        CHANGES_BEFORE_ACTIONS,
-        UNDOES_FIRST_ACTION_FIRST,
-        KEEPS_REQUESTS_OF_FAILED_ACTIONS,
-        HAS_NO_TIME_OUT
-    }
-
-    StateWalk(long seed, Fault fault) {
+    StateWalk(long seed) {
         this.seed = seed;
-        this.fault = fault;
+
         this.random = new SplittableRandom(seed);
         managers = StateManagers.builder()
                 .timeSource(time)
-                .scheduler(fault == Fault.HAS_NO_TIME_OUT ? new NoTimer() : time)
+                .scheduler(time)
                 .history(10_000)
-                .observer(new StateObserver() {
-                    @Override
-                    public void ended(AtomicStateManager<?, ?> of, TransitionRecord<?> transition) {
-                        askAgain(transition.status());
-                    }
-                })
                 .build();
         machine = managers.start(definition());
         Object unused = machine.watch((before, now) -> {
@@ -123,10 +83,7 @@ final class StateWalk {
                 return random.nextInt(4) > 0;
             });
         }
-        if (fault == Fault.CHANGES_BEFORE_ACTIONS) {
-            built = built.then(
-                    "change too early", context -> ((StateMachine<Integer, Integer>) machine).change(context.to()));
-        }
+
         for (int i = random.nextInt(4); i > 0; i--) {
             String name = "action " + actions++;
             built = built.then(name, context -> act(name), context -> undo(name));
@@ -144,15 +101,12 @@ final class StateWalk {
             isLate |= true;
             time.advance(TIMEOUT);
         } else if (dice < 30) {
-            int event = random.nextInt(EVENTS);
-            asked.add(event);
-            ask(event);
+            ask(random.nextInt(EVENTS));
         }
         done.push(name);
     }
 
-    private void undo(String action) {
-        String name = fault == Fault.UNDOES_FIRST_ACTION_FIRST ? done.getLast() : action;
+    private void undo(String name) {
         count("undone");
         if (!name.equals(done.peek())) {
             throw violation(name + " is undone before " + done);

@@ -26,18 +26,14 @@ final class CommonConfiguration {
     }
 
     @Bean
-    NodeName coordinationNodeName(CoordinationProperties properties, Environment environment) {
+    OwnProcess coordinationOwnProcess(CoordinationProperties properties, TimeSource time, Environment environment) {
         // A data directory belongs to one name
         boolean isFree =
                 properties.nodeId() == null && properties.peers().dataDirectory() == null && properties.discovers();
-        return isFree
+        NodeName name = isFree
                 ? NodeName.claim(properties.effectiveNodeId(), properties.discoveredCluster(environment))
                 : new NodeName(properties.effectiveNodeId(), null);
-    }
-
-    @Bean
-    OwnProcess coordinationOwnProcess(CoordinationProperties properties, NodeName node, TimeSource time) {
-        return OwnProcess.begin(node.name(), properties.peers().dataDirectory(), time);
+        return OwnProcess.begin(name, properties.peers().dataDirectory(), time);
     }
 
     @Bean

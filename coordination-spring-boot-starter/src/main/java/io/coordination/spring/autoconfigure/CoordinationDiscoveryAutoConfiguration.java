@@ -48,12 +48,11 @@ import org.springframework.core.env.Environment;
 @ConditionalOnMissingBean(Channel.class)
 @ConditionalOnProperty(name = "coordination.peers.enabled", matchIfMissing = true)
 public final class CoordinationDiscoveryAutoConfiguration {
-    static final String DISCOVERY = "coordinationDiscovery";
 
     /** The start and the end of the application wait no longer for the store. */
     private static final long PATIENCE_SECONDS = 3;
 
-    @Bean(DISCOVERY)
+    @Bean
     Discovery coordinationDiscovery(
             CoordinationProperties properties,
             OwnProcess own,

@@ -1,6 +1,7 @@
 package io.coordination.spring.autoconfigure;
 
 import io.coordination.channel.Channel;
+import io.coordination.discovery.Discovery;
 import io.coordination.jdbc.JdbcLeaseStore;
 import io.coordination.jdbc.LockTable;
 import io.coordination.lock.DistributedLockManager;
@@ -63,7 +64,7 @@ public final class JdbcLocksAutoConfiguration {
         DataSources dataSources = new DataSources(properties.jdbc(), beans);
         // Not over discovered links: instances that share the locks need not be among them
         Channel links =
-                beans.containsBean(CoordinationDiscoveryAutoConfiguration.DISCOVERY) ? null : channel.getIfAvailable();
+                beans.getBeanNamesForType(Discovery.class, false, false).length > 0 ? null : channel.getIfAvailable();
         return JdbcWakeUps.of(links, dataSources, PATIENCE, own.id());
     }
 

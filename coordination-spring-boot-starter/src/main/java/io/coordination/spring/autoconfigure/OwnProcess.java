@@ -7,6 +7,7 @@ import io.coordination.runtime.Workers;
 import io.coordination.time.HybridClock;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
+import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
@@ -22,9 +23,12 @@ record OwnProcess(
         TimeSource time,
         HybridClock clock,
         Scheduler scheduler,
-        @Nullable DataDirectory directory) implements AutoCloseable {
+        @Nullable DataDirectory directory,
+        NodeName name)
+        implements AutoCloseable {
 
-    static OwnProcess begin(String node, @Nullable String dataDirectory, TimeSource time) {
+    static OwnProcess begin(NodeName name, @Nullable String dataDirectory, TimeSource time) {
+        String node = name.name();
         long wallMillis = time.now().micros() / 1_000;
         DataDirectory directory = null;
         long incarnation = wallMillis;
@@ -33,14 +37,15 @@ record OwnProcess(
             incarnation = directory.nextIncarnation(wallMillis);
         }
         return new OwnProcess(
-                new ProcessId(node, incarnation), time, new HybridClock(), new SystemScheduler(time), directory);
+                new ProcessId(node, incarnation), time, new HybridClock(), new SystemScheduler(time), directory, name);
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         scheduler.close();
         if (directory != null) {
             directory.close();
         }
+        name.close();
     }
 }

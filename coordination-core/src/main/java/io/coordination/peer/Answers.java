@@ -1,0 +1,30 @@
+package io.coordination.peer;
+
+import io.coordination.ProcessId;
+import io.coordination.peer.PeerMessage.Refused;
+import io.coordination.peer.PeerMessage.Standing;
+
+/** Sends the answers of one voter, for all its records. */
+final class Answers {
+
+    final Membership member;
+    /** No base at or below it is granted, for any resource. */
+    long floorOfAll;
+
+    Answers(Membership member, long floor) {
+        this.member = member;
+        this.floorOfAll = floor;
+    }
+
+    Standing standing(long floor) {
+        return new Standing(member.known().all(), Math.max(floor, floorOfAll));
+    }
+
+    void send(ProcessId to, PeerMessage message) {
+        member.out().answer(to, message);
+    }
+
+    void refuse(ProcessId from, String reason) {
+        send(from, new Refused(member.node() + " refuses: " + reason));
+    }
+}

@@ -1,0 +1,53 @@
+package io.coordination.state;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.stream.IntStream;
+
+/** The latest requests of one thing, in a ring that grows to its limit. One thread adds at a time; any may read, without a lock. */
+final class History<S> {
+
+    private final int limit;
+    private volatile AtomicReferenceArray<TransitionRecord<S>> ring = new AtomicReferenceArray<>(1);
+    private int next;
+
+    History(int limit) {
+        this.limit = limit;
+    }
+
+    void add(TransitionRecord<S> entry) {
+        if (next == limit) {
+            next = 0;
+        } else if (next == ring.length()) {
+            grow();
+        }
+        ring.setRelease(next++, entry);
+    }
+
+    private void grow() {
+        AtomicReferenceArray<TransitionRecord<S>> larger = new AtomicReferenceArray<>((int) Math.min(limit, 2L * next));
+        for (int i = 0; i < next; i++) {
+            larger.setPlain(i, ring.get(i));
+        }
+        ring = larger;
+    }
+
+    /** The oldest first, without gaps. */
+    List<TransitionRecord<S>> read() {
+        AtomicReferenceArray<TransitionRecord<S>> seen = ring;
+        List<TransitionRecord<S>> entries = IntStream.range(0, seen.length())
+                .mapToObj(seen::get)
+                .filter(Objects::nonNull)
+                .sorted(Comparator.comparingLong(TransitionRecord::number))
+                .toList();
+        // Entries after a gap were added during this call
+        int end = 0;
+        while (end < entries.size()
+                && entries.get(end).number() == entries.get(0).number() + end) {
+            end++;
+        }
+        return entries.subList(0, end);
+    }
+}

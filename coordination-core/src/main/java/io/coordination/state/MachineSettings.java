@@ -1,0 +1,21 @@
+package io.coordination.state;
+
+import io.coordination.Transactions;
+import io.coordination.runtime.Observers;
+import io.coordination.time.Scheduler;
+import io.coordination.time.TimeSource;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** The clocks, threads, bounds and observers that the machines of one {@link StateManagers} share. */
+record MachineSettings(
+        TimeSource time,
+        Scheduler scheduler,
+        Executor workers,
+        Observers<StateObserver> observers,
+        int mostWaiting,
+        Duration waitAtMost,
+        int history,
+        Transactions transactions,
+        AtomicBoolean closed) {}

@@ -1,0 +1,77 @@
+package io.coordination;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** Files use each other in a cycle only if they do one job together. */
+class FileCyclesTests {
+
+    private static final List<String> ONE_JOB = List.of(
+            // A type and its builder
+            "AtomicOperationExecutor OperationExecutorBuilder TurnExecutor",
+            "ConnectionsBuilder PublishedConnections",
+            "DistributedLockManager LockManagerBuilder StripedLockManager",
+            "PeerChannel PeerChannelBuilder",
+            "PeerLeaseStore PeerLeaseStoreBuilder",
+            "PeerSynchronizer SynchronizerBuilder TransactionalSynchronizer",
+            "StateDefinition StateDefinitionBuilder",
+            "Transition TransitionBuilder TransitionContext",
+            // Values whose public signatures name each other, with their validation
+            "AsyncOperationBody Dependency DependencyOrder Operation OperationBody OperationContext OperationHandle OperationReport RollbackReport",
+            "CoordinationProperties PeerRules PropertyRules",
+            "LockNotAcquiredException Refusal",
+            "TransitionFailedException TransitionResult",
+            // The state of one operation, claim or handle
+            "Caller Run Step Turn Undoing Wait",
+            "OperationCall UnseenWaits",
+            "Claim Replies",
+            "LeaseHandle ThreadFrames");
+
+    private final Map<JavaClass, Set<JavaClass>> uses = new HashMap<>();
+
+    @Test
+    void thereAreNoOtherCycles() {
+        for (JavaClass type : new ClassFileImporter()
+                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                .withImportOption(location -> !location.contains("/io/coordination/test/"))
+                .importPackages("io.coordination")) {
+            for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
+                uses.computeIfAbsent(file(type), first -> new HashSet<>())
+                        .add(file(dependency.getTargetClass().getBaseComponentType()));
+            }
+        }
+        Map<JavaClass, Set<JavaClass>> reached = new HashMap<>();
+        uses.keySet().forEach(file -> reached.put(file, reach(file, new HashSet<>())));
+        Set<String> cycles = new TreeSet<>();
+        reached.forEach((file, others) -> cycles.add(others.stream()
+                .filter(other -> reached.getOrDefault(other, Set.of()).contains(file))
+                .map(JavaClass::getSimpleName)
+                .sorted()
+                .collect(Collectors.joining(" "))));
+
+        assertThat(cycles).filteredOn(files -> files.contains(" ")).containsExactlyInAnyOrderElementsOf(ONE_JOB);
+    }
+
+    private Set<JavaClass> reach(JavaClass from, Set<JavaClass> seen) {
+        if (seen.add(from)) {
+            uses.getOrDefault(from, Set.of()).forEach(next -> reach(next, seen));
+        }
+        return seen;
+    }
+
+    private static JavaClass file(JavaClass type) {
+        return type.getEnclosingClass().map(FileCyclesTests::file).orElse(type);
+    }
+}
