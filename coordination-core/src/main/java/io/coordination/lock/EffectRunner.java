@@ -153,7 +153,7 @@ final class EffectRunner {
                 grant.waiter.resource,
                 grant.token(),
                 grant.waiter.holder,
-                grant.hold.longestHold());
+                grant.hold().longestHold());
     }
 
     private void ended(Grant grant) {

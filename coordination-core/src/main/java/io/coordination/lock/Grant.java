@@ -18,7 +18,7 @@ final class Grant implements Outcome {
     final Tenure tenure;
     final Moment grantedAt;
 
-    private final long token;
+    private final short handOver;
 
     /** Open handles. Changed through {@link #HANDLES} only. */
     private volatile int handles = 1;
@@ -34,31 +34,29 @@ final class Grant implements Outcome {
     /** Made for the first listener: most leases have none, and are not lost. */
     private @Nullable LossListeners lossListeners;
 
-    /** The minimum and the maximum hold, and since when they count. */
-    LockOptions hold;
+    /** Null while the options of the waiter count, from the grant on. */
+    private @Nullable ChangedHold changed;
 
-    private Moment holdSince;
+    private record ChangedHold(LockOptions times, long since) {}
+
     boolean warnedOfLongHold;
 
     Grant(Waiter waiter, Tenure tenure, Moment grantedAt) {
         this.waiter = waiter;
-        this.token = tenure.token().value();
+        this.handOver = tenure.handOvers();
         this.tenure = tenure;
         this.grantedAt = grantedAt;
-        this.hold = waiter.options;
-        this.holdSince = grantedAt;
     }
 
     void holdFor(LockOptions times, Moment now) {
         if (!isOver()) {
-            hold = times;
-            holdSince = now;
+            changed = new ChangedHold(times, now.nanos());
             warnedOfLongHold = false;
         }
     }
 
     FencingToken token() {
-        return new FencingToken(token);
+        return tenure.token(handOver);
     }
 
     LossListeners lossListeners() {
@@ -119,14 +117,23 @@ final class Grant implements Outcome {
 
     /** Others are kept out until then, even if this grant has ended. */
     long keptUntil() {
-        return holdSince.nanos() + hold.minimumHold().toNanos();
+        return holdSince() + hold().minimumHold().toNanos();
     }
 
     long heldUntil() {
-        return holdSince.nanos() + hold.longestHold().toNanos();
+        return holdSince() + hold().longestHold().toNanos();
     }
 
     long halfOfHold() {
-        return holdSince.nanos() + hold.longestHold().toNanos() / 2;
+        return holdSince() + hold().longestHold().toNanos() / 2;
+    }
+
+    /** The minimum and the maximum hold. */
+    LockOptions hold() {
+        return changed == null ? waiter.options : changed.times;
+    }
+
+    private long holdSince() {
+        return changed == null ? grantedAt.nanos() : changed.since;
     }
 }

@@ -124,7 +124,10 @@ final class LeaseHandle implements Lease {
     @Override
     public void close() {
         if (CLOSED.compareAndSet(this, 0, 1) && grant.closeHandle()) {
-            step((lock, now) -> lock.released(grant, now));
+            manager.stripes.apply(resource()).step(resource(), grant, (lock, ended, now) -> {
+                lock.released(ended, now);
+                return lock;
+            });
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A store in this JVM, shared by several managers. It answers inside the call. It keeps a few hundred unused records at most, or as many as were in
@@ -92,6 +93,41 @@ public final class LocalLeaseStore implements LeaseStore, WakeUps {
     /** {@return how many resources are held or waited for, with some that were a moment ago} */
     public int size() {
         return records.size();
+    }
+
+    /** Null for a manager with other clocks. */
+    @Nullable
+    FastPath fastPath(TimeSource ofManager) {
+        return ofManager.equals(time) ? new WithinStep() : null;
+    }
+
+    private final class WithinStep implements FastPath {
+
+        @Override
+        public long tryAcquire(Waiter waiter, Moment now) {
+            LocalRecord record = records.get(waiter.resource);
+            if (record == null) {
+                if (records.size() >= lookAt.get()) {
+                    // A look at all records takes too long for a step
+                    return 0;
+                }
+                record = records.computeIfAbsent(waiter.resource, resource -> new LocalRecord());
+            }
+            synchronized (record) {
+                return record.tryAcquire(waiter, now, bases);
+            }
+        }
+
+        @Override
+        public boolean tryRelease(Resource resource, Ticket ticket) {
+            LocalRecord record = records.get(resource);
+            if (record == null) {
+                return false;
+            }
+            synchronized (record) {
+                return record.tryRelease(ticket);
+            }
+        }
     }
 
     /** Looks at all records, but so rarely that each new record pays for a few looks only. */

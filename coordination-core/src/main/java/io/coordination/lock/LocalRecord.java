@@ -34,16 +34,12 @@ final class LocalRecord {
         expire(now);
         Ticket ticket = request.ticket();
         if (owns(ticket)) {
-            prolong(request, now);
+            prolong(request.lease(), now);
             return granted(request);
         }
         if (isFree() && isNext(ticket, now)) {
             queue.remove(ticket);
-            owner = ticket;
-            holder = request.holder();
-            base = bases.next(now.micros());
-            until = 0;
-            prolong(request, now);
+            grant(ticket, request.holder(), request.lease(), now, bases);
             return granted(request);
         }
         long askAgain = isFree() ? freeSince + RESERVATION : until;
@@ -52,12 +48,30 @@ final class LocalRecord {
         return new AcquireAnswer.Busy(remaining, isFree() || holder == null ? null : holder.toString());
     }
 
+    /** See {@link FastPath#tryAcquire}. */
+    long tryAcquire(Waiter waiter, Moment now, HybridClock bases) {
+        if (forgotten || !isFree() || !queue.isEmpty()) {
+            return 0;
+        }
+        grant(waiter.ticket, waiter.holder, waiter.options.lease(), now, bases);
+        return base;
+    }
+
+    /** See {@link FastPath#tryRelease}. */
+    boolean tryRelease(Ticket ticket) {
+        if (!owns(ticket) || !queue.isEmpty()) {
+            return false;
+        }
+        owner = null;
+        return true;
+    }
+
     RenewAnswer renew(LeaseRequest request, Moment now) {
         expire(now);
         if (!owns(request.ticket())) {
             return new RenewAnswer.NotHeld();
         }
-        prolong(request, now);
+        prolong(request.lease(), now);
         return new RenewAnswer.Renewed(request.sentAt(), othersWait(request.ticket()));
     }
 
@@ -111,9 +125,17 @@ final class LocalRecord {
         return true;
     }
 
+    private void grant(Ticket ticket, Holder to, Duration lease, Moment now, HybridClock bases) {
+        owner = ticket;
+        holder = to;
+        base = bases.next(now.micros());
+        until = 0;
+        prolong(lease, now);
+    }
+
     /** A lease never becomes shorter. */
-    void prolong(LeaseRequest request, Moment now) {
-        until = Math.max(until, now.nanos() + request.lease().toNanos());
+    private void prolong(Duration lease, Moment now) {
+        until = Math.max(until, now.nanos() + lease.toNanos());
     }
 
     private void expire(Moment now) {

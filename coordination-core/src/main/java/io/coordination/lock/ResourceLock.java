@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The lock of one resource in one process: a pure state machine. Time comes in with every step, effects go out, and
- * {@link #due()} says when the next step is wanted. It reads no clock, takes no lock and calls no other part; one step at a time.
+ * {@link #due()} says when the next step is wanted. It reads no clock, takes no lock and calls only the {@link FastPath}; one step at a time.
  *
  * <pre>
  * state      means                                  leaves by
- * IDLE       not wanted in this process             want -> ASKING
+ * IDLE       not wanted in this process             want -> ASKING, or HELD by the fast path
  * ASKING     waiters; one request with the store    granted -> HELD; last waiter gone -> IDLE, request withdrawn
  * HELD       a tenure, its first waiter's grant     released -> HELD by hand-over, ASKING or IDLE, or RESTING; lost -> ASKING or IDLE
  * RESTING    a tenure whose holder is done early    minimum hold passed -> as if released then; shut down -> IDLE, the lease runs out
@@ -26,6 +26,7 @@ final class ResourceLock {
 
     private final Resource resource;
     private final Tickets tickets;
+    private final @Nullable FastPath fastPath;
     private final Queue<Effect> effects;
     final Waiters waiters = new Waiters();
     private final Releases releases;
@@ -41,9 +42,10 @@ final class ResourceLock {
 
     private boolean isShuttingDown;
 
-    ResourceLock(Resource resource, Tickets tickets, Queue<Effect> effects) {
+    ResourceLock(Resource resource, Tickets tickets, @Nullable FastPath fastPath, Queue<Effect> effects) {
         this.resource = resource;
         this.tickets = tickets;
+        this.fastPath = fastPath;
         this.effects = effects;
         this.releases = new Releases(resource, effects);
     }
@@ -53,7 +55,12 @@ final class ResourceLock {
     Waiter want(LockOptions options, Holder holder, Moment now) {
         loseIfOver(now);
         Waiter waiter = new Waiter(resource, options, holder, tickets.next(now), now);
-        waiter.cameFirst = waiters.queue.isEmpty();
+        long base = fastPath != null && isIdle() ? fastPath.tryAcquire(waiter, now) : 0;
+        if (base != 0) {
+            give(waiter, new Tenure(waiter.ticket, options.lease(), base, now), now);
+            return waiter;
+        }
+        waiter.isNextToHolder = grant != null && waiters.queue.isEmpty();
         waiters.add(waiter);
         if (grant == null && asking == null) {
             ask(waiter, now);
@@ -149,7 +156,9 @@ final class ResourceLock {
         Waiter next = waiters.queue.peek();
         if (next != null && current.mayHandOverTo(next, now)) {
             current.handOver();
-            give(current, now);
+            give(waiters.queue.remove(), current, now);
+        } else if (next == null && fastPath != null && fastPath.tryRelease(resource, current.ticket)) {
+            grant = null;
         } else {
             end(current, now);
         }
@@ -220,11 +229,7 @@ final class ResourceLock {
     }
 
     boolean isIdle() {
-        return !isInUse() && releases.areDone();
-    }
-
-    boolean isInUse() {
-        return !waiters.queue.isEmpty() || asking != null || grant != null;
+        return waiters.queue.isEmpty() && asking == null && grant == null && releases.areDone();
     }
 
     @Nullable
@@ -270,7 +275,8 @@ final class ResourceLock {
             return;
         }
         asking = null;
-        Tenure begun = new Tenure(request.ticket(), request.lease(), granted, now);
+        Tenure begun = new Tenure(request.ticket(), request.lease(), granted.tokenBase(), granted.countsFrom());
+        begun.noteOthers(granted.othersMayWait(), now);
         Waiter first = Objects.requireNonNull(waiters.queue.peek(), "whoever asks has a waiter");
         if (begun.isOver(now)) {
             releases.begin(request.ticket(), request.lease(), now);
@@ -283,12 +289,12 @@ final class ResourceLock {
             // Asked for by an earlier waiter, who wanted another lease and has left.
             end(begun, now);
         } else {
-            give(begun, now);
+            give(waiters.queue.remove(), begun, now);
         }
     }
 
-    private void give(Tenure current, Moment now) {
-        grant = new Grant(waiters.queue.remove(), current, now);
+    private void give(Waiter waiter, Tenure current, Moment now) {
+        grant = new Grant(waiter, current, now);
 
         effects.add(new Effect.Give(grant));
     }

@@ -31,11 +31,9 @@ final class Stripe {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
-    /** For steps of a lock that only awaits the confirmation of its release. They use no time, and the clocks cost more than they do. */
-    private static final Moment ANY_TIME = new Moment(0, 0);
-
     private final TimeSource time;
     private final Tickets tickets;
+    private final @Nullable FastPath fastPath;
     private final Consumer<Effect> runner;
     private final Alarm alarm;
     private final Census census;
@@ -47,6 +45,11 @@ final class Stripe {
     final TreeSet<Entry> timers = new TreeSet<>(
             Comparator.<Entry>comparingLong(entry -> entry.timer).thenComparingLong(entry -> entry.number));
     private long numbers;
+
+    /** A step that gets its argument, so that no lambda is allocated for each call. */
+    interface Step<A, T extends @Nullable Object> {
+        T take(ResourceLock lock, A argument, Moment now);
+    }
 
     /** A resource that this process wants or holds, or did until a moment ago. */
     static final class Entry {
@@ -67,22 +70,33 @@ final class Stripe {
         /** Its place among the timers. Never later than the lock is due: an early wake-up costs one look. */
         long timer = Alarm.NEVER;
 
-        Entry(Resource resource, long number, Tickets tickets) {
+        Entry(Resource resource, long number, Tickets tickets, @Nullable FastPath fastPath) {
             this.resource = resource;
             this.number = number;
-            this.lock = new ResourceLock(resource, tickets, effects);
+            this.lock = new ResourceLock(resource, tickets, fastPath, effects);
         }
     }
 
-    Stripe(TimeSource time, Tickets tickets, Consumer<Effect> runner, Alarm alarm, Census census) {
+    Stripe(
+            TimeSource time,
+            Tickets tickets,
+            @Nullable FastPath fastPath,
+            Consumer<Effect> runner,
+            Alarm alarm,
+            Census census) {
         this.time = time;
         this.tickets = tickets;
+        this.fastPath = fastPath;
         this.runner = runner;
         this.alarm = alarm;
         this.census = census;
     }
 
     <T extends @Nullable Object> T step(Resource resource, BiFunction<ResourceLock, Moment, T> step) {
+        return step(resource, step, (lock, given, now) -> given.apply(lock, now));
+    }
+
+    <A, T extends @Nullable Object> T step(Resource resource, A argument, Step<A, T> step) {
         Entry entry;
         T result;
         Effect first;
@@ -90,14 +104,14 @@ final class Stripe {
         try {
             entry = entries.get(resource);
             if (entry == null) {
-                entry = new Entry(resource, numbers++, tickets);
+                entry = new Entry(resource, numbers++, tickets, fastPath);
                 entries.put(resource, entry);
             }
             if (!entry.active) {
                 entry.active = true;
                 census.entryAdded();
             }
-            result = step.apply(entry.lock, time.now());
+            result = step.take(entry.lock, argument, time.now());
             first = claim(entry);
         } finally {
             lock.unlock();
@@ -116,7 +130,7 @@ final class Stripe {
             if (entry == null || !entry.active) {
                 return;
             }
-            step.accept(entry.lock, entry.lock.isInUse() ? time.now() : ANY_TIME);
+            step.accept(entry.lock, time.now());
             first = claim(entry);
         } finally {
             lock.unlock();

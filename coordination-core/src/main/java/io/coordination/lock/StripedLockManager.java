@@ -47,6 +47,8 @@ final class StripedLockManager implements DistributedLockManager {
     private final Stripe[] stripes = new Stripe[STRIPES];
     private final ThreadFrames frames = new ThreadFrames();
     private final LeaseHandle.Manager forHandles;
+    private final Stripe.Step<LockOptions, Waiter> want = this::want;
+    private final ThreadLocal<@Nullable Holder> holders = new ThreadLocal<>();
     private final WakeUps.@Nullable Subscription wakeUps;
 
     StripedLockManager(LockManagerBuilder from, LeaseStore store, Tickets tickets) {
@@ -63,7 +65,8 @@ final class StripedLockManager implements DistributedLockManager {
         this.runner = new EffectRunner(store, from.observers, census, this::stripe);
         this.forHandles = new LeaseHandle.Manager(time, this::stripe, frames, this::callback);
         this.alarm = new Alarm(scheduler, this::tick);
-        Arrays.setAll(stripes, i -> new Stripe(time, tickets, runner::run, alarm, census));
+        FastPath fastPath = store instanceof LocalLeaseStore local ? local.fastPath(time) : null;
+        Arrays.setAll(stripes, i -> new Stripe(time, tickets, fastPath, runner::run, alarm, census));
         this.wakeUps = from.wakeUps == null
                 ? null
                 : from.wakeUps.subscribe(resource -> stripe(resource).stepIfPresent(resource, ResourceLock::woken));
@@ -247,7 +250,7 @@ final class StripedLockManager implements DistributedLockManager {
     private Outcome await(Waiter waiter) throws InterruptedException {
         waiter.thread = RunningBody.thread();
         try {
-            if (waiter.cameFirst && !waiter.isDone()) {
+            if (waiter.isNextToHolder && !waiter.isDone()) {
                 // The holder is likely to be about to hand over.
                 boolean unused = BriefSpin.until(waiter::isDone);
             }
@@ -264,22 +267,34 @@ final class StripedLockManager implements DistributedLockManager {
         Objects.requireNonNull(resource, "resource");
         Objects.requireNonNull(wanted, "options");
         LockOptions options = wanted.lease().compareTo(longestLease) > 0 ? wanted.withLease(longestLease) : wanted;
-        Holder holder = new Holder(tickets.process(), RunningBody.threadName());
+
         Refusal refusal = census.admit();
         if (refusal != null) {
             Moment now = time.now();
-            Waiter turnedAway = new Waiter(resource, options, holder, new Ticket(0, tickets.process()), now);
+            Waiter turnedAway = new Waiter(resource, options, holder(), new Ticket(0, tickets.process()), now);
             runner.turnAway(turnedAway, refusal, now);
             return turnedAway;
         }
-        return stripe(resource).step(resource, (lock, now) -> {
-            Waiter waiter = lock.want(options, holder, now);
-            if (census.isShuttingDown()) {
-                // Admitted just before; the sweep over the stripes may have passed here already.
-                lock.shutDown(now);
-            }
-            return waiter;
-        });
+        return stripe(resource).step(resource, options, want);
+    }
+
+    private Waiter want(ResourceLock lock, LockOptions options, Moment now) {
+        Waiter waiter = lock.want(options, holder(), now);
+        if (census.isShuttingDown()) {
+            // Admitted just before; the sweep over the stripes may have passed here already.
+            lock.shutDown(now);
+        }
+        return waiter;
+    }
+
+    private Holder holder() {
+        String thread = RunningBody.threadName();
+        Holder holder = holders.get();
+        if (holder == null || !holder.thread().equals(thread)) {
+            holder = new Holder(tickets.process(), thread);
+            holders.set(holder);
+        }
+        return holder;
     }
 
     private void settle(Waiter waiter, CompletableFuture<Lease> result) {

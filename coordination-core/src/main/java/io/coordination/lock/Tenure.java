@@ -17,22 +17,20 @@ final class Tenure {
 
     final Ticket ticket;
     final Duration lease;
-    private final long leaseNanos;
+
     private final long base;
     private volatile Moment countsFrom;
     private @Nullable Moment othersSince;
-    private int handOvers;
-    private int handOversWithOthers;
+    private short handOvers;
+    private byte handOversWithOthers;
     private long renewalDue;
     private boolean renewalUnanswered;
 
-    Tenure(Ticket ticket, Duration lease, AcquireAnswer.Granted granted, Moment now) {
+    Tenure(Ticket ticket, Duration lease, long base, Moment countsFrom) {
         this.ticket = ticket;
         this.lease = lease;
-        this.leaseNanos = lease.toNanos();
-        this.base = granted.tokenBase();
-        this.countsFrom = granted.countsFrom();
-        noteOthers(granted.othersMayWait(), now);
+        this.base = base;
+        this.countsFrom = countsFrom;
         scheduleRenewal();
     }
 
@@ -49,8 +47,12 @@ final class Tenure {
         return Duration.ofNanos(Math.max(0, authority() - now.nanosSince(countsFrom)));
     }
 
-    FencingToken token() {
-        return FencingToken.of(base, handOvers);
+    short handOvers() {
+        return handOvers;
+    }
+
+    FencingToken token(int handOver) {
+        return FencingToken.of(base, handOver);
     }
 
     /**
@@ -61,7 +63,7 @@ final class Tenure {
         return handOvers + 1 < FencingToken.BLOCK
                 && next.options.renew()
                 && next.options.lease().equals(lease)
-                && now.nanosSince(countsFrom) < leaseNanos / 3
+                && now.nanosSince(countsFrom) < lease.toNanos() / 3
                 && !othersAreDue(now);
     }
 
@@ -74,7 +76,7 @@ final class Tenure {
 
     /** The holder may rely on the lease less a margin, which covers the time between a look at the clock and the next act. */
     private long authority() {
-        return leaseNanos - Math.min(LARGEST_MARGIN, leaseNanos / 10);
+        return lease.toNanos() - Math.min(LARGEST_MARGIN, lease.toNanos() / 10);
     }
 
     private boolean othersAreDue(Moment now) {
@@ -91,7 +93,7 @@ final class Tenure {
     boolean renewalLeaves(Moment now) {
         boolean unanswered = renewalUnanswered;
         renewalUnanswered = true;
-        renewalDue = now.nanos() + leaseNanos / 12;
+        renewalDue = now.nanos() + lease.toNanos() / 12;
         return unanswered;
     }
 
@@ -110,8 +112,8 @@ final class Tenure {
 
     private void scheduleRenewal() {
         // Spread by up to a tenth, so that the leases of a burst are not renewed in a burst.
-        long spread = Math.floorMod(ticket.micros() * 0x9E3779B97F4A7C15L, leaseNanos / 30 + 1);
-        renewalDue = countsFrom.nanos() + leaseNanos / 3 - spread;
+        long spread = Math.floorMod(ticket.micros() * 0x9E3779B97F4A7C15L, lease.toNanos() / 30 + 1);
+        renewalDue = countsFrom.nanos() + lease.toNanos() / 3 - spread;
     }
 
     void noteOthers(boolean othersMayWait, Moment now) {

@@ -14,8 +14,8 @@ final class Waiter extends CompletableFuture<Outcome> {
 
     Ticket ticket;
 
-    /** Whether no other waiter was there when it came. */
-    boolean cameFirst;
+    /** Whether it came as the first waiter behind a holder in this process. */
+    boolean isNextToHolder;
 
     /** Whether observers know that it waits. */
     boolean told;

@@ -237,7 +237,9 @@ class HeldLeaseTests extends LockScript {
 
     private Tenure tenure(long micros, boolean othersMayWait) {
         Ticket ticket = new Ticket(micros, HOLDER.process());
-        return new Tenure(ticket, LEASE, new AcquireAnswer.Granted(1, now(), othersMayWait), now());
+        Tenure tenure = new Tenure(ticket, LEASE, 1, now());
+        tenure.noteOthers(othersMayWait, now());
+        return tenure;
     }
 
     private Moment later(Duration by) {

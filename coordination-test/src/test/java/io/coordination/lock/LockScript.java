@@ -20,7 +20,7 @@ class LockScript {
     private static final Resource SEAT = Resource.named("seat");
 
     final ArrayDeque<Effect> effects = new ArrayDeque<>();
-    final ResourceLock lock = new ResourceLock(SEAT, new Tickets(HOLDER.process(), new HybridClock()), effects);
+    final ResourceLock lock = new ResourceLock(SEAT, new Tickets(HOLDER.process(), new HybridClock()), null, effects);
     long millis = 1_000;
 
     final Grant hold(LockOptions options, boolean othersMayWait) {

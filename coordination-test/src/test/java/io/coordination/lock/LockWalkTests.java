@@ -50,6 +50,7 @@ class LockWalkTests {
             assertThat(counts.get("crashes")).isGreaterThan(SEEDS);
             assertThat(counts.get("lost messages")).isGreaterThan(SEEDS);
             assertThat(counts.get("duplicates")).isGreaterThan(SEEDS);
+            assertThat(counts.get("fast path taken")).isGreaterThan(SEEDS / 4);
             assertThat(counts.get("renewals")).isGreaterThan(SEEDS);
         }
     }
@@ -83,7 +84,7 @@ class LockWalkTests {
                 new Mutation(
                         "the lease counts from the receipt of the grant",
                         OVERLAP,
-                        Mutant.of(Tenure.class, "granted.countsFrom()", "now")),
+                        Mutant.of(ResourceLock.class, "granted.countsFrom()", "now")),
                 new Mutation(
                         "a renewal that comes after the deadline revives the lease",
                         ".*was revived.*",
@@ -98,11 +99,11 @@ class LockWalkTests {
                 new Mutation(
                         "a hand-over keeps the token",
                         ".*does not rise",
-                        Mutant.of(Tenure.class, "(base, handOvers)", "(base, 0)")),
+                        Mutant.of(Tenure.class, "(base, handOver)", "(base, 0)")),
                 new Mutation(
                         "the last to come is served first",
                         ".*serves a later waiter.*",
-                        Mutant.of(ResourceLock.class, "waiters.queue.remove()", "waiters.queue.removeLast()")),
+                        Mutant.of(ResourceLock.class, "remove(), current", "removeLast(), current")),
                 new Mutation(
                         "a wait may outlast its bound",
                         ".*beyond the end.*",
@@ -116,13 +117,17 @@ class LockWalkTests {
                         OVERLAP,
                         Mutant.of(LocalRecord.class, "return owner == null", "return true")),
                 new Mutation(
+                        "the fast path takes a held lease",
+                        OVERLAP,
+                        Mutant.of(LocalRecord.class, "forgotten || !isFree()", "forgotten")),
+                new Mutation(
                         "a release matches whoever holds",
                         OVERLAP,
                         Mutant.of(LocalRecord.class, "ticket.equals(owner)", "owner != null")),
                 new Mutation(
                         "the store forgets a lease before its end",
                         OVERLAP,
-                        Mutant.of(LocalRecord.class, "request.lease().toNanos()", "$0 / 2")),
+                        Mutant.of(LocalRecord.class, "lease.toNanos()", "$0 / 2")),
                 new Mutation(
                         "a base is used again",
                         ".*does not rise",

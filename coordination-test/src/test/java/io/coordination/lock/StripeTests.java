@@ -24,7 +24,8 @@ class StripeTests {
     private final EffectRunner runner =
             new EffectRunner(new LocalLeaseStore(time), List.of(), census, resource -> this.stripe);
     private final Alarm alarm = new Alarm(time, () -> this.stripe.tick());
-    private final Stripe stripe = new Stripe(time, new Tickets(ME, new HybridClock()), runner::run, alarm, census);
+    private final Stripe stripe =
+            new Stripe(time, new Tickets(ME, new HybridClock()), null, runner::run, alarm, census);
 
     @Test
     void onlyTheLastFewIdleResourcesAreKept() {

@@ -48,12 +48,14 @@ final class Walk {
     private final HybridClock bases = new HybridClock();
     private LocalRecord record;
     private long tick = 1_000;
+    private final boolean hasFastPath;
     private long lastToken;
     private int incarnations;
     private boolean healed;
 
     Walk(long seed, Map<String, Integer> counts, boolean traced) {
         this.random = new Random(seed);
+        this.hasFastPath = seed % 3 == 2;
         this.counts = counts;
         this.trace = traced ? new StringBuilder() : null;
         this.record = new LocalRecord();
@@ -196,7 +198,7 @@ final class Walk {
 
     // ---- one process
 
-    private final class Member {
+    private final class Member implements FastPath {
 
         final int number;
         final Set<Waiter> waiting = new LinkedHashSet<>();
@@ -220,10 +222,22 @@ final class Walk {
             ProcessId id = new ProcessId("p" + number, incarnations++);
             holder = new Holder(id, "t");
             effects = new ArrayDeque<>();
-            lock = new ResourceLock(SEAT, new Tickets(id, new HybridClock()), effects);
+            lock = new ResourceLock(SEAT, new Tickets(id, new HybridClock()), hasFastPath ? this : null, effects);
             waiting.clear();
             held = null;
             life++;
+        }
+
+        @Override
+        public long tryAcquire(Waiter waiter, Moment now) {
+            long base = record.tryAcquire(waiter, now, bases);
+            count(base == 0 ? "fast path declined" : "fast path taken");
+            return base;
+        }
+
+        @Override
+        public boolean tryRelease(Resource resource, Ticket ticket) {
+            return record.tryRelease(ticket);
         }
 
         boolean holds() {
