@@ -36,7 +36,8 @@ record Database(String product) {
     String now() {
         return switch (product) {
             case "PostgreSQL" -> "cast(extract(epoch from clock_timestamp()) * 1000000 as bigint)";
-            case "H2" -> "cast(extract(epoch from current_timestamp) * 1000000 as bigint)";
+            // H2 extracts an epoch by a slow division of decimals
+            case "H2" -> "datediff(microsecond, timestamp '1970-01-01 00:00:00', current_timestamp at time zone 'UTC')";
             case "MariaDB", "MySQL" -> "timestampdiff(microsecond, '1970-01-01', utc_timestamp(6))";
             default ->
                 throw new IllegalStateException(

@@ -90,7 +90,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
 
     @Override
     public AcquireAnswer.@Nullable Granted reacquire(Ticket released, LeaseRequest request) throws SQLException {
-        long base = run(jdbc -> sql(jdbc).retake(jdbc, table, released, request));
+        long base = run(jdbc -> sql(jdbc).retake(jdbc, released, request));
         return base == 0 ? null : new AcquireAnswer.Granted(base, request.sentAt(), wakeUps == null);
     }
 

@@ -23,13 +23,15 @@ import org.springframework.jdbc.core.JdbcOperations;
  * @param take the statement
  * @param look selects the {@link LeaseRow} of an id
  * @param takeIfUnused a quicker statement that is tried first; null if the database has none
+ * @param retake releases and takes in one statement
  */
 record LeaseSql(
         TableFormat format,
         String now,
         String take,
         String look,
-        @Nullable String takeIfUnused) {
+        @Nullable String takeIfUnused,
+        String retake) {
 
     private static final int MOST_OF_A_THREAD = 60;
 
@@ -39,24 +41,28 @@ record LeaseSql(
         TableFormat format = TableFormat.of(jdbc, table.name(), table.application());
         String row = LeaseRow.COLUMNS.formatted(now);
         String take;
+        String takeIfUnused = null;
+        String retake = "update " + table.name() + " set owner = ?, ticket = ?, thread = ?, lease_until = " + now
+                + " + ?, token_base = " + (database.isMariaDbOrMySql() ? "last_insert_id" : "")
+                + "(greatest(token_base + 1, " + now
+                + ")) where id = ? and owner = ? and next_ticket = 0 and others_wait = 0";
         if (database.isPostgres()) {
             take = StandardLeaseSql.postgres(table.name(), format, now) + " returning " + row;
+            takeIfUnused =
+                    StandardLeaseSql.postgresIfUnused(table.name(), format, now) + " returning token_base, others_wait";
+            retake += " returning token_base";
         } else if (database.isH2()) {
             requireEmptyTexts(jdbc);
             take = "select " + row + " from final table (" + StandardLeaseSql.h2(table.name(), format, now) + ")";
+            takeIfUnused = "select token_base, others_wait from final table ("
+                    + StandardLeaseSql.h2IfUnused(table.name(), now) + ")";
+            retake = "select token_base from final table (" + retake + ")";
         } else {
             MariaDbLeaseSql.requireUsualMode(jdbc);
             take = MariaDbLeaseSql.take(table.name(), format, now);
         }
         return new LeaseSql(
-                format,
-                now,
-                take,
-                "select " + row + " from " + table.name() + " where id = ?",
-                database.isPostgres()
-                        ? StandardLeaseSql.postgresIfUnused(table.name(), format, now)
-                                + " returning token_base, others_wait"
-                        : null);
+                format, now, take, "select " + row + " from " + table.name() + " where id = ?", takeIfUnused, retake);
     }
 
     private static void requireEmptyTexts(JdbcOperations jdbc) {
@@ -105,12 +111,7 @@ record LeaseSql(
     }
 
     /** {@return the token base; 0 if the released ticket does not hold the lock, or another one waits} */
-    long retake(JdbcOperations jdbc, LockTable table, Ticket released, LeaseRequest request) {
-        Database database = format.database();
-        String update = "update " + table.name() + " set owner = ?, ticket = ?, thread = ?, lease_until = " + now
-                + " + ?, token_base = " + (database.isMariaDbOrMySql() ? "last_insert_id" : "")
-                + "(greatest(token_base + 1, " + now
-                + ")) where id = ? and owner = ? and next_ticket = 0 and others_wait = 0";
+    long retake(JdbcOperations jdbc, Ticket released, LeaseRequest request) {
         Object[] values = {
             request.ticket().toString(),
             request.ticket().micros(),
@@ -119,15 +120,10 @@ record LeaseSql(
             id(request.resource()),
             released.toString()
         };
-        if (database.isMariaDbOrMySql()) {
-            return Database.lastInsertId(jdbc, update, values);
+        if (format.database().isMariaDbOrMySql()) {
+            return Database.lastInsertId(jdbc, retake, values);
         }
-        List<Long> base = jdbc.query(
-                database.isH2()
-                        ? "select token_base from final table (" + update + ")"
-                        : update + " returning token_base",
-                (row, number) -> row.getLong(1),
-                values);
+        List<Long> base = jdbc.query(retake, (row, number) -> row.getLong(1), values);
         return base.isEmpty() ? 0 : base.get(0);
     }
 

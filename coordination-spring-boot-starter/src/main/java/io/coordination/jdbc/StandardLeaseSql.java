@@ -20,6 +20,14 @@ final class StandardLeaseSql {
                 + " where held.owner = '' and held.next_ticket = 0 and held.lease_until <= excluded.token_base";
     }
 
+    /** As {@link #postgresIfUnused}, but only if the row exists: H2 needs much longer for a merge. */
+    static String h2IfUnused(String table, String now) {
+        return "update " + table
+                + " set lock_name = ?2, lock_key = ?3, owner = ?4, ticket = ?5, thread = ?6, lease_until = " + now
+                + " + cast(?7 as bigint), token_base = greatest(token_base + 1, " + now
+                + ") where id = ?1 and owner = '' and next_ticket = 0 and lease_until <= " + now;
+    }
+
     private static String upsert(String table, TableFormat format, String now) {
         return "insert into " + table + " as held (" + COLUMNS + format.lastColumn() + ") values (?, ?, ?, ?, ?, ?, "
                 + now + ", " + now + " + ?, '', 0, 0" + format.lastValue() + ") on conflict (id) do update set ";

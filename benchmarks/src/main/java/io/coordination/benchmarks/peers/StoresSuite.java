@@ -11,11 +11,15 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 import org.redisson.Redisson;
 
 /** Leases in a database and in Redis, beside what else keeps locks there, each with a server of its own. */
 public final class StoresSuite {
+
+    /** Iterations until the code is compiled. Before that, the compiler takes one of two cores. */
+    private static final int FIRST_WARM_UP = 20;
 
     private static final int WARM_UP = 5;
     private static final int NAMES = 1_000;
@@ -102,19 +106,25 @@ public final class StoresSuite {
         page.list(
                 List.of(
                         "Redisson " + Machine.version(Redisson.class)
-                                + ". Each subject has a server of its own on this machine, without replicas, reached over TCP. No server waits for the disk. MariaDB has `useServerPrepStmts=true`; H2 runs in the same JVM, and its calls are not counted.",
+                                + ". Each subject has a server of its own on this machine, without replicas, reached over TCP. The subjects take turns in each round. No server waits for the disk. MariaDB has `useServerPrepStmts=true`; H2 runs in the same JVM, and its calls are not counted.",
                         "A lease renews itself, has a token that rises, and is handed over between clients of one instance without the server, for 20 ms or 8 times at most once another instance waits.",
                         "With one name, a lease is mostly released and taken again in one call of the server. With 1,000 names it needs two.",
                         "The lock is given back at once: only the lease's call returns before the server has answered, which is why its second column is shorter."));
         Map<Setting, Map<Subject, List<Counted>>> all = new EnumMap<>(Setting.class);
-        for (Subject subject : Subject.values()) {
-            try (Locks locks = subject.start.now()) {
-                for (Setting setting : Setting.values()) {
-                    if (setting.clients == 1 || !subject.isForOne) {
-                        all.computeIfAbsent(setting, first -> new EnumMap<>(Subject.class))
-                                .put(subject, measure(subject, locks, setting));
-                    }
-                }
+        Map<Subject, Locks> subjects = new EnumMap<>(Subject.class);
+        try {
+            for (Subject subject : Subject.values()) {
+                subjects.put(subject, subject.start.now());
+            }
+            for (Locks locks : subjects.values()) {
+                Trial unused = load(locks, Setting.ONE).run(iteration.multipliedBy(FIRST_WARM_UP));
+            }
+            for (Setting setting : Setting.values()) {
+                all.put(setting, measure(subjects, setting));
+            }
+        } finally {
+            for (Locks locks : subjects.values()) {
+                locks.close();
             }
         }
         all.forEach((setting, trials) -> page.table(
@@ -174,7 +184,7 @@ public final class StoresSuite {
         return page;
     }
 
-    private List<Counted> measure(Subject subject, Locks locks, Setting setting) throws Exception {
+    private Map<Subject, List<Counted>> measure(Map<Subject, Locks> subjects, Setting setting) throws Exception {
         Thread busy = new Thread(() -> {
             while (setting == Setting.BUSY && !Thread.interrupted()) {
                 Thread.onSpinWait();
@@ -182,30 +192,47 @@ public final class StoresSuite {
         });
         busy.start();
         try {
-            return trials(subject, locks, setting);
+            return trials(subjects, setting);
         } finally {
             busy.interrupt();
         }
     }
 
-    private List<Counted> trials(Subject subject, Locks locks, Setting setting) throws Exception {
+    private static Load load(Locks locks, Setting setting) throws Exception {
         List<Client> clients = new ArrayList<>();
         for (int instance = 0; instance < setting.instances; instance++) {
             for (int i = 0; i < setting.clients; i++) {
                 clients.add(locks.client(instance));
             }
         }
-        for (int i = 0; i < WARM_UP; i++) {
-            Trial unused = new Load(clients, setting == Setting.SPREAD ? NAMES : 1).run(iteration);
+        return new Load(clients, setting == Setting.SPREAD ? NAMES : 1);
+    }
+
+    /** The subjects take turns in each round, so that a machine that grows slower does so for all. */
+    private Map<Subject, List<Counted>> trials(Map<Subject, Locks> subjects, Setting setting) throws Exception {
+        Map<Subject, Load> loads = new EnumMap<>(Subject.class);
+        Map<Subject, Long> counted = new EnumMap<>(Subject.class);
+        for (Map.Entry<Subject, Locks> each : subjects.entrySet()) {
+            if (setting.clients == 1 || !each.getKey().isForOne) {
+                Load load = load(each.getValue(), setting);
+                Trial unused = load.run(iteration.multipliedBy(WARM_UP));
+                loads.put(each.getKey(), load);
+                counted.put(each.getKey(), each.getValue().calls());
+            }
         }
-        List<Counted> trials = new ArrayList<>();
+        Map<Subject, List<Counted>> trials = new EnumMap<>(Subject.class);
+        Duration length = iteration.multipliedBy(3);
         for (int round = 0; round < rounds; round++) {
-            long before = locks.calls();
-            Duration length = iteration.multipliedBy(3);
-            Trial trial = new Load(clients, setting == Setting.SPREAD ? NAMES : 1).run(length);
-            double calls = (locks.calls() - before) / (trial.perSecond() * length.toMillis() / 1_000);
-            System.out.println(setting + " " + subject + " " + trial + ", calls " + calls);
-            trials.add(new Counted(trial, calls, trial.leastServed(setting.instances)));
+            for (Map.Entry<Subject, Load> each : loads.entrySet()) {
+                Subject subject = each.getKey();
+                Trial trial = each.getValue().run(length);
+                long total = Objects.requireNonNull(subjects.get(subject)).calls();
+                double calls = (total - Objects.requireNonNull(counted.put(subject, total)))
+                        / (trial.perSecond() * length.toMillis() / 1_000);
+                System.out.println(setting + " " + subject + " " + trial + ", calls " + calls);
+                trials.computeIfAbsent(subject, first -> new ArrayList<>())
+                        .add(new Counted(trial, calls, trial.leastServed(setting.instances)));
+            }
         }
         return trials;
     }

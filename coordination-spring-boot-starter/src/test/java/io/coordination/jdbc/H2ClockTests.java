@@ -1,0 +1,26 @@
+package io.coordination.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+class H2ClockTests {
+
+    @ParameterizedTest
+    @CsvSource({
+        "UTC,Regular",
+        "Asia/Kathmandu,Regular",
+        "America/St_Johns,PostgreSQL",
+        "Pacific/Apia,MySQL",
+        "Europe/Berlin,MSSQLServer"
+    })
+    void countsMicrosecondsSince1970InEveryZoneAndMode(String zone, String mode) {
+        JdbcTemplate jdbc =
+                new JdbcTemplate(new DriverManagerDataSource("jdbc:h2:mem:;MODE=" + mode + ";TIME ZONE=" + zone));
+        String difference = "select " + Database.of(jdbc).now() + " - extract(epoch from current_timestamp) * 1000000";
+        assertThat(jdbc.queryForObject(difference, Long.class)).isZero();
+    }
+}
