@@ -259,12 +259,17 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
             from = present;
             result = tryFrom(from, request);
         } while (++attempts < MOST_ATTEMPTS && isWorthAnother(request, result));
-        Duration took = request.calledAt < 0
-                ? Duration.ZERO
-                : Duration.ofNanos(settings.time().nanos() - request.calledAt);
         if (!result.isDone()) {
             rejectWithin(before);
         }
+        settle(record(request, result, begun), from, present);
+        return result;
+    }
+
+    private TransitionRecord<S> record(TransitionRequest<S, E> request, TransitionResult<S> result, long begun) {
+        Duration took = request.calledAt < 0
+                ? Duration.ZERO
+                : Duration.ofNanos(settings.time().nanos() - request.calledAt);
         TransitionRecord<S> entry = new TransitionRecord<>(
                 ++number,
                 result.status(),
@@ -281,8 +286,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         for (Throwable failure : result.rollbackFailures()) {
             settings.observers().tell(observer -> observer.notUndone(this, entry, failure));
         }
-        settle(entry, from, present);
-        return result;
+        return entry;
     }
 
     private TransitionResult<S> tryFrom(Present<S> from, TransitionRequest<S, E> request) {
