@@ -13,17 +13,19 @@ public interface Transactions {
     /**
      * Tells how the transaction of the calling thread ends.
      *
-     * @param ended called once, when the transaction has ended and the thread has none: with whether it was committed, or may have been. Of several the last one is told first
-     * @return ends the wish to know; null if the thread has no transaction, and nobody is told
+     * @param ended called once after the end, when the thread has no transaction; with true if it was committed, or may
+     *     have been. The last callback runs first
+     * @return cancels the callback; null if the thread has no transaction, and it will never run
      */
     @Nullable
     Runnable join(Consumer<Boolean> ended);
 
     /**
-     * Tells whether what the calling thread does now in its transaction stays: after the end, and in the order in which callers asked.
+     * Tells whether the present work of the calling thread's transaction was committed. Callbacks run after the end, in
+     * the order in which they were added.
      *
-     * @param committed called once, with false also if it is not known whether the transaction was committed
-     * @return ends the wish to know; null if the thread has no transaction, and nobody is told
+     * @param committed called once, with false also if the outcome is unknown
+     * @return cancels the callback; null if the thread has no transaction, and it will never run
      */
     @Nullable
     default Runnable afterCompletion(Consumer<Boolean> committed) {
@@ -31,8 +33,8 @@ public interface Transactions {
     }
 
     /**
-     * Whether another transaction can begin before the ended one gives back what it has, such as a connection. Asked while somebody is told of the end. If not, whoever needs one waits on another
-     * thread.
+     * Called within a callback: whether a new transaction can begin while the ended one still has its connection. If not,
+     * the caller begins it on another thread.
      *
      * @return true if that is not known
      */

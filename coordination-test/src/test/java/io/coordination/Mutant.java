@@ -2,6 +2,7 @@ package io.coordination;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -24,7 +25,6 @@ import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 import net.bytebuddy.agent.ByteBuddyAgent;
-import net.bytebuddy.dynamic.ClassFileLocator;
 
 /**
  * The core with a fault in its source. While it runs, it replaces the shipped classes for all threads of this JVM.
@@ -64,7 +64,15 @@ public record Mutant(List<Edit> edits) {
             sources.forEach((type, source) -> redefine(type, compile(type, source)));
             return trial.run();
         } finally {
-            sources.keySet().forEach(type -> redefine(type, ClassFileLocator.ForClassLoader.read(type)));
+            sources.keySet().forEach(type -> redefine(type, shipped(type)));
+        }
+    }
+
+    private static byte[] shipped(Class<?> type) {
+        try (InputStream in = type.getResourceAsStream(type.getSimpleName() + ".class")) {
+            return in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

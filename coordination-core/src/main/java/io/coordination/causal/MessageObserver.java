@@ -68,7 +68,7 @@ public interface MessageObserver {
      * Messages that subscribers of this process are not given.
      *
      * @param handledByOthers true if others have handled them, and no longer keep them; subscribers that take over state were given
-     *     the state that contains them. False if their sender is gone, and nobody has them
+     *     the state that contains them. False if their sender is gone, and no process has them
      */
     record MessagesSkipped(ProcessId sender, long first, long last, boolean handledByOthers) {}
 

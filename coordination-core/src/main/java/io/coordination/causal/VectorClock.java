@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How many events of each member somebody knows of. A member without an entry counts as 0.
+ * How many events of each member a process knows of. A member without an entry counts as 0.
  *
  * <p>Immutable. Clocks that come from each other share the names of their members, and are then compared and merged without a look
  * at them.

@@ -27,12 +27,12 @@ final class ElectionWire {
 
     private ElectionWire() {}
 
-    record Letter(String group, ElectionMessage message) {}
+    record Envelope(String group, ElectionMessage message) {}
 
-    static Body write(Letter letter) {
+    static Body write(Envelope envelope) {
         Writer to = new Writer();
-        to.text(letter.group(), GroupSettings.LONGEST_NAME);
-        ElectionMessage message = letter.message();
+        to.text(envelope.group(), GroupSettings.LONGEST_NAME);
+        ElectionMessage message = envelope.message();
         if (message instanceof Call call) {
             to.kind(0, call.number());
         } else if (message instanceof Answer answer) {
@@ -62,7 +62,7 @@ final class ElectionWire {
         return to.body();
     }
 
-    static Letter read(ProcessId from, Body body) throws MalformedMessageException {
+    static Envelope read(ProcessId from, Body body) throws MalformedMessageException {
         Reader in = new Reader(from, body);
         String group = in.checked("", () -> GroupSettings.requireName(in.text(GroupSettings.LONGEST_NAME)));
         ElectionMessage message = switch (in.choice(5)) {
@@ -74,7 +74,7 @@ final class ElectionWire {
             default -> new Resigned(in.positive(), in.process());
         };
         in.end();
-        return new Letter(group, message);
+        return new Envelope(group, message);
     }
 
     private static final class Writer extends WireWriter {

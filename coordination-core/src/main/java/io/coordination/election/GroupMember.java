@@ -134,7 +134,7 @@ final class GroupMember implements ElectionOutlet {
         return term == under && under.isHeld() && under.bodies.add(body);
     }
 
-    void tellNow(Listeners.Told listener) {
+    void tellNow(Listeners.Registration listener) {
         Leader leads = election.status().leader();
         LeaderTerm own = term;
         stepper.afterwards(() -> listener.tell(each -> each.changed(group, leads), () -> {}));
@@ -174,7 +174,7 @@ final class GroupMember implements ElectionOutlet {
         if (ending != null && !ending.isOver) {
             ending.isOver = true;
             ending.bodies.forEach(body -> stepper.afterwards(body::interrupt));
-            List<Listeners.Told> told = List.copyOf(listeners.all());
+            List<Listeners.Registration> told = List.copyOf(listeners.all());
             ending.listeners += told.size();
             Runnable returned = () -> stepper.act(now -> ending.listeners--);
             told.forEach(each -> stepper.afterwards(() -> each.tell(one -> one.revoked(ending), returned)));
@@ -194,14 +194,17 @@ final class GroupMember implements ElectionOutlet {
         }
     }
 
-    // ---- what the election asks for
+    // ---- effects
 
     @Override
     public void send(ProcessId to, ElectionMessage message) {
         Channel channel = participant.channel();
         if (channel != null) {
             stepper.afterwards(() -> channel.send(
-                    to.nodeId(), Lane.CONTROL, ELECTION, ElectionWire.write(new ElectionWire.Letter(group, message))));
+                    to.nodeId(),
+                    Lane.CONTROL,
+                    ELECTION,
+                    ElectionWire.write(new ElectionWire.Envelope(group, message))));
         }
     }
 

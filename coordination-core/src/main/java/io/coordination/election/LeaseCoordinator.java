@@ -92,7 +92,7 @@ final class LeaseCoordinator implements InstanceCoordinator {
         return found;
     }
 
-    // ---- who leads
+    // ---- leadership
 
     @Override
     public Optional<Leadership> leadership(String group) {
@@ -166,8 +166,8 @@ final class LeaseCoordinator implements InstanceCoordinator {
     @Override
     public Subscription watch(LeadershipListener listener) {
         Objects.requireNonNull(listener, "listener");
-        Listeners.Told told = stepper.take(now -> {
-            Listeners.Told added = listeners.add(listener);
+        Listeners.Registration told = stepper.take(now -> {
+            Listeners.Registration added = listeners.add(listener);
             groups.values().forEach(member -> member.tellNow(added));
             return added;
         });
@@ -241,15 +241,15 @@ final class LeaseCoordinator implements InstanceCoordinator {
         }
     }
 
-    // ---- what the channel says
+    // ---- events of the channel
 
     void received(ProcessId from, Body body) throws MalformedMessageException {
-        ElectionWire.Letter letter = ElectionWire.read(from, body);
-        GroupMember member = groups.get(letter.group());
+        ElectionWire.Envelope envelope = ElectionWire.read(from, body);
+        GroupMember member = groups.get(envelope.group());
         if (member != null) {
             stepper.act(now -> {
                 if (isStarted) {
-                    member.at(now).received(from, letter.message());
+                    member.at(now).received(from, envelope.message());
                 }
             });
         }

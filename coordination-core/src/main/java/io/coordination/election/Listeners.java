@@ -19,14 +19,14 @@ final class Listeners implements ElectionObserver {
     private static final int MOST_UNTOLD = 10_000;
 
     private final Executor executor;
-    private final List<Told> all = new CopyOnWriteArrayList<>();
+    private final List<Registration> all = new CopyOnWriteArrayList<>();
 
     Listeners(Executor executor) {
         this.executor = executor;
     }
 
-    Told add(LeadershipListener listener) {
-        Told told = new Told(listener);
+    Registration add(LeadershipListener listener) {
+        Registration told = new Registration(listener);
         all.add(told);
         return told;
     }
@@ -36,7 +36,7 @@ final class Listeners implements ElectionObserver {
         all.forEach(listener -> listener.tell(each -> each.changed(group, leader), () -> {}));
     }
 
-    List<Told> all() {
+    List<Registration> all() {
         return all;
     }
 
@@ -50,13 +50,13 @@ final class Listeners implements ElectionObserver {
         }
     }
 
-    final class Told {
+    final class Registration {
 
         private final LeadershipListener listener;
         private final EffectQueue news = new EffectQueue();
         private final AtomicInteger untold = new AtomicInteger();
 
-        Told(LeadershipListener listener) {
+        Registration(LeadershipListener listener) {
             this.listener = listener;
         }
 

@@ -61,7 +61,7 @@ final class WarmUp {
                     new Answer(1, 0, VectorClock.empty(), 0, 0),
                     new Call(2),
                     new Decided(2, List.of(new Candidate(self, 0, 0, Instant.EPOCH, 0)), 0))) {
-                coordinator.received(other, ElectionWire.write(new ElectionWire.Letter(GROUP, message)));
+                coordinator.received(other, ElectionWire.write(new ElectionWire.Envelope(GROUP, message)));
             }
             return steppedDown.toCompletableFuture().isDone() && coordinator.isLeader(GROUP);
         } catch (MalformedMessageException e) {

@@ -212,7 +212,7 @@ final class ResourceLock {
         }
     }
 
-    // ---- what the steps leave
+    // ---- queries
 
     /** When the next {@link #tick} is wanted, on the monotonic clock; {@link Long#MAX_VALUE} for never. */
     long due() {

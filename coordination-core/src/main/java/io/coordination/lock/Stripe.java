@@ -120,7 +120,7 @@ final class Stripe {
         return result;
     }
 
-    /** Takes a step if anybody here wants or holds the resource. */
+    /** Takes a step if this process wants or holds the resource. */
     void stepIfPresent(Resource resource, BiConsumer<ResourceLock, Moment> step) {
         Entry entry;
         Effect first;

@@ -67,7 +67,7 @@ final class Claim {
         this.votes = new Votes(requests.member.group());
     }
 
-    // ---- from the one who wants
+    // ---- calls of the lock manager
 
     /** Of a claim that is not over, as the requester has looked. */
     void acquire(Consumer<? super AcquireAnswer> answer, Moment now) {
@@ -169,7 +169,7 @@ final class Claim {
         }
     }
 
-    // ---- what it leaves
+    // ---- queries
 
     long due() {
         long due = nextAsk;

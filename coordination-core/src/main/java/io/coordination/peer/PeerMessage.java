@@ -108,7 +108,10 @@ public sealed interface PeerMessage {
         static final int LEAST_BYTES_OF_A_LEASE = 9;
     }
 
-    /** A lease as one voter tells it to another: without an owner it belongs to nobody. {@code echo} is the stamp of the request that it answers. */
+    /**
+     * A lease as one voter tells it to another. Without an owner it excludes all processes. {@code echo} is the stamp of
+     * the request that it answers.
+     */
     record KnownLease(Resource resource, @Nullable ProcessId owner, Moment echo, Ticket ticket, Duration remaining) {}
 
     /** The voter does not listen to the sender. The reason is for people; no state depends on it. */

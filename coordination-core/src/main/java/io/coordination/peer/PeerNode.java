@@ -62,7 +62,7 @@ final class PeerNode {
         }
     }
 
-    // ---- from the one who wants
+    // ---- calls of the lock manager
 
     void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply, Moment clocks) {
         Moment now = watch(clocks);
@@ -161,7 +161,7 @@ final class PeerNode {
         }
     }
 
-    // ---- what it leaves
+    // ---- queries
 
     long due() {
         long requested = requester.due();

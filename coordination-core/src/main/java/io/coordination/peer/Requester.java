@@ -33,7 +33,7 @@ final class Requester {
         this.hints = hints;
     }
 
-    // ---- from the one who wants
+    // ---- calls of the lock manager
 
     void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply, Moment now) {
         Claim claim = claims.get(request.resource());
@@ -125,7 +125,7 @@ final class Requester {
         }
     }
 
-    // ---- what it leaves
+    // ---- queries
 
     long due() {
         return timers.due();

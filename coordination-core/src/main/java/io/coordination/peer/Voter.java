@@ -180,7 +180,7 @@ final class Voter {
         }
     }
 
-    // ---- what it leaves
+    // ---- queries
 
     boolean isIn() {
         return recovery.isIn();

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A lease as a voter has it.
  *
- * @param owner null if a voter without memory was told of two owners: then it is nobody's until it has run out
+ * @param owner null if a voter without memory was told of two owners: then it excludes all processes until it expires
  * @param echo the newest granted stamp of the owner
  * @param base {@link #UNKNOWN} if the lease was learned from another voter
  * @param until on the monotonic clock of this voter

@@ -104,7 +104,7 @@ final class VoterRecord {
         serve(now);
     }
 
-    /** Adopts a lease that another voter has told. If two voters name different owners, it belongs to nobody until it has run out. */
+    /** Adopts a lease that another voter has told. If two voters name different owners, it excludes all processes until it expires. */
     void adopt(KnownLease known, long until) {
         VoterLease adopted = lease;
         if (adopted == null) {
@@ -121,7 +121,7 @@ final class VoterRecord {
         }
     }
 
-    // ---- what it leaves
+    // ---- queries
 
     /** A tick is wanted only for waiters. Without them, the end of a lease is seen at the next look. */
     long due() {

@@ -14,7 +14,7 @@ import io.coordination.election.ElectionMessage.Decided;
 import io.coordination.election.ElectionMessage.Declined;
 import io.coordination.election.ElectionMessage.Resigned;
 import io.coordination.election.ElectionMessage.Standing;
-import io.coordination.election.ElectionWire.Letter;
+import io.coordination.election.ElectionWire.Envelope;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ class ElectionWireTests {
 
     private static final Map<String, Body> VERSION_1 = WireLines.of(ElectionWireTests.class, "wire-version-1.txt");
 
-    private static SortedMap<String, Letter> samples() {
+    private static SortedMap<String, Envelope> samples() {
         SortedMap<String, ElectionMessage> messages = new TreeMap<>(Map.of(
                 "call", new Call(TERM),
                 "answer", new Answer(TERM, 7, VectorClock.of(Map.of("box-a/1", 300L, "box-b/2", 1L)), MILLIS, 40),
@@ -49,15 +49,15 @@ class ElectionWireTests {
                 "standing, knows nobody", new Standing(null, false, null, 0, 0),
                 "resigned", new Resigned(TERM, null),
                 "resigned, hands over", new Resigned(Long.MAX_VALUE, BOX_B)));
-        SortedMap<String, Letter> letters = new TreeMap<>();
-        messages.forEach((name, message) -> letters.put(name, new Letter("expiry", message)));
+        SortedMap<String, Envelope> letters = new TreeMap<>();
+        messages.forEach((name, message) -> letters.put(name, new Envelope("expiry", message)));
         return letters;
     }
 
     @Test
     void messagesAreWrittenAsVersion1() {
         Map<String, Body> written = new TreeMap<>();
-        samples().forEach((name, letter) -> written.put(name, ElectionWire.write(letter)));
+        samples().forEach((name, envelope) -> written.put(name, ElectionWire.write(envelope)));
         WireLines.assertWrittenAsReleased(written, VERSION_1);
     }
 

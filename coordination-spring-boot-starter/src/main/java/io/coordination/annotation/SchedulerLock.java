@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 import org.springframework.core.annotation.AliasFor;
 
 /**
- * A scheduled method that runs on one instance at a time: whoever comes while another has the lock leaves it out. It is {@link WithLock} with settings for
+ * A scheduled method that runs on one instance at a time. Other instances skip it while the lock is held. It is {@link WithLock} with settings for
  * schedules.
  *
  * <pre>{@code

@@ -134,7 +134,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     }
 
     /**
-     * {@return those of these locks that nobody holds} One statement for each thousand.
+     * {@return those of these locks that are free} One statement for each thousand.
      *
      * @throws SQLException if the database does not answer
      */

@@ -130,7 +130,7 @@ public final class RedisLeaseStore implements BlockingLeaseStore, AutoCloseable 
     }
 
     /**
-     * {@return those of these locks that nobody holds} One script for each thousand; in a cluster, where a script can use one key only, one for each lock.
+     * {@return those of these locks that are free} One script for each thousand; in a cluster, where a script can use one key only, one for each lock.
      */
     public List<Resource> free(List<Resource> awaited) {
         List<Resource> found = new ArrayList<>();

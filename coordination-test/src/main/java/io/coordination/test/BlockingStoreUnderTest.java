@@ -21,8 +21,9 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store whose calls block and whose clock can be set, such as one in a real database that reads the time from a row. Time passes for it and for those who ask
- * together, a little at a time, and only when every call is answered: a busy machine changes nothing.
+ * A blocking store whose clock can be set, such as a database that reads the time from a row. Time passes for the
+ * store and its clients together, in small steps, and only when all calls are answered. So a busy machine changes
+ * nothing.
  */
 public final class BlockingStoreUnderTest implements StoreUnderTest {
 
@@ -74,7 +75,7 @@ public final class BlockingStoreUnderTest implements StoreUnderTest {
         for (Duration left = duration; !left.isZero(); ) {
             Duration step = left.compareTo(STEP) < 0 ? left : STEP;
             settle();
-            // The store first: it never measures less than those who ask
+            // The store first: its clock must never be behind that of its clients
             clock.accept(time.now().micros() + step.toNanos() / 1_000);
             time.advance(step);
             left = left.minus(step);

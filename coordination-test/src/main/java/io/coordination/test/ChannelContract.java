@@ -28,9 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * What a channel of links must do over every {@link io.coordination.channel.Transport}. Extend it and say how to make a network.
- */
+/** The tests of a channel over any {@link io.coordination.channel.Transport}. Extend it, and supply a network. */
 @Timeout(120)
 public abstract class ChannelContract {
 
@@ -39,7 +37,7 @@ public abstract class ChannelContract {
     private final List<PeerChannel> channels = new ArrayList<>();
     private ChannelsUnderTest network;
 
-    /** {@return a network that nobody uses} */
+    /** {@return a new network} */
     protected abstract ChannelsUnderTest newNetwork();
 
     @BeforeEach

@@ -5,8 +5,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the callers of one resource saw, and whether some order of their calls explains it by a mutex whose tokens rise: each call
- * takes effect at one moment between its beginning and its end, a grant only while nobody has the mutex, and its token is above
+ * Checks that the calls on one resource are linearizable as a mutex whose tokens rise: each call
+ * takes effect at one moment between its beginning and its end, a grant only while the mutex is free, and its token is above
  * all before. A lease that was lost may have ended at any moment since its grant: its outcome stays open. Not safe for several threads.
  *
  * <p>Tokens name the order of the grants, so that no orders have to be tried: in that order each call is put as early as it can be.

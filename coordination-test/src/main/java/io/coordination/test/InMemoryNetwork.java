@@ -26,7 +26,7 @@ public final class InMemoryNetwork {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
     private static final int FRAME_BYTES = 128;
 
-    /** What a sender hands over before it has to wait for the wire, as the buffers of the operating system take it. */
+    /** Bytes that a sender can write without waiting, as with the buffers of a socket. */
     private static final int BUFFERED = 1 << 20;
 
     private final TimeSource time;
@@ -80,20 +80,12 @@ public final class InMemoryNetwork {
         snapshot(pipe -> pipe.isOf(node)).forEach(pipe -> pipe.end("the connection was reset."));
     }
 
-    /**
-     * Nothing more arrives at a node or leaves it, and nobody is told.
-     *
-     * @param node its id
-     */
+    /** Silently drops all data from and to the node with this id. */
     public void unplug(String node) {
         locked(() -> unplugged.add(node));
     }
 
-    /**
-     * What was sent meanwhile is lost.
-     *
-     * @param node its id
-     */
+    /** Connects the node with this id again. Data that was sent meanwhile is lost. */
     public void plugIn(String node) {
         locked(() -> unplugged.remove(node));
     }

@@ -24,10 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * What every {@link io.coordination.lock.LeaseStore} must do, asked of the port directly. Extend it and say how to make a
- * store.
- */
+/** The tests that each {@link io.coordination.lock.LeaseStore} must pass. Extend it, and supply a store. */
 @Timeout(60)
 public abstract class LeaseStoreContract {
 
@@ -39,7 +36,7 @@ public abstract class LeaseStoreContract {
 
     private StoreUnderTest under;
 
-    /** {@return a store that nobody has used} */
+    /** {@return an empty store} */
     protected abstract StoreUnderTest newStore();
 
     @BeforeEach

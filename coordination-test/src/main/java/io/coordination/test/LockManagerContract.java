@@ -31,10 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * What managers must do over every store: two instances, and a store that can be made to fail in front of the real one. Extend
- * it and say how to make a store.
- */
+/** The tests of two lock managers on a store, with injected failures. Extend it, and supply a store. */
 @Timeout(120)
 public abstract class LockManagerContract {
 
@@ -51,7 +48,7 @@ public abstract class LockManagerContract {
     private DistributedLockManager here;
     private DistributedLockManager there;
 
-    /** {@return a store that nobody has used} */
+    /** {@return an empty store} */
     protected abstract StoreUnderTest newStore();
 
     @BeforeEach
@@ -127,7 +124,7 @@ public abstract class LockManagerContract {
             CompletableFuture<Lease> after = here.acquireAsync(SEAT, OPTIONS);
             lease.close();
             if (!next.isDone()) {
-                // Whoever is first now, the other one comes to its turn: nobody here keeps what it gets
+                // Each waiter releases at once, so both are served in either order
                 Stream.of(next, after).forEach(waiting -> {
                     Object unused = waiting.thenAccept(Lease::close);
                 });

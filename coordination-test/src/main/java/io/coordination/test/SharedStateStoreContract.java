@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What every {@link SharedStateStore} must do. Extend it and say how to get one. */
+/** The tests that each {@link SharedStateStore} must pass. Extend it, and supply a store. */
 @Timeout(120)
 public abstract class SharedStateStoreContract {
 

@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Three voters, and a member without a vote for each process that asks, in virtual time on a network without delay. What is
+ * Three voters, and a member without a vote for each process that asks, in virtual time on a network without delay. A message that is
  * sent to a node that is not there is lost. Safe for several threads.
  */
 public final class SimulatedPeers implements StoreUnderTest, LeaseStore, WakeUps {
@@ -37,14 +37,10 @@ public final class SimulatedPeers implements StoreUnderTest, LeaseStore, WakeUps
     private final List<Consumer<? super Resource>> listeners = new CopyOnWriteArrayList<>();
     private final PeerGroup group;
 
-    /**
-     * Voters that nobody has asked yet.
-     *
-     * @param longestGrant the longest lease that a voter grants
-     */
+    /** Starts voters that grant leases of at most this length. */
     public SimulatedPeers(Duration longestGrant) {
         group = new PeerGroup(VOTERS, longestGrant, Duration.ofSeconds(1), true);
-        // A machine that is suspended is that of those who ask: the voters run on others.
+        // Only the machine of the clients is suspended; the voters run on others
         for (String voter : VOTERS) {
             members.put(voter, member(new ProcessId(voter, 1), () -> {
                 Moment now = time.now();

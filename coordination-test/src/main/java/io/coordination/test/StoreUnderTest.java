@@ -17,17 +17,13 @@ public interface StoreUnderTest {
     @Nullable
     WakeUps wakeUps();
 
-    /** {@return the clocks of those who ask} */
+    /** {@return the clocks of the clients} */
     TimeSource time();
 
     /** {@return a timer on the scale of {@link #time()}} */
     Scheduler scheduler();
 
-    /**
-     * Lets time pass for the store and for those who ask; what is scheduled runs.
-     *
-     * @param duration how long
-     */
+    /** Lets time pass for the store and its clients, and runs the tasks that become due. */
     void pass(Duration duration);
 
     /** {@return how long the store takes to answer at most, and how coarse its clock may be; zero for one that answers in the call} */

@@ -72,11 +72,7 @@ public final class VirtualTime implements TimeSource, Scheduler {
         }
     }
 
-    /**
-     * Somebody sets the wall clock; negative durations set it back.
-     *
-     * @param duration by how much; negative to set it back
-     */
+    /** Sets the wall clock forward, or back for a negative duration. */
     public void stepWallClock(Duration duration) {
         suspend(duration);
     }

@@ -65,7 +65,7 @@ public final class CoordinationElectionAutoConfiguration {
             ApplicationEvents events,
             ApplicationContext context) {
         return new CoordinationLifecycle(Phases.ELECTION, context)
-                // Listeners are there before anybody can be elected
+                // Listeners are registered before the first election
                 .onFirstStart(() -> {
                     coordinator.groups().forEach(group -> coordinator.watch(events.leadershipOf(group.group())));
                     listeners.orderedStream().forEach(coordinator::watch);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The properties under {@code coordination.operations}: the executor, and how operations are run that say nothing else.
+ * The properties under {@code coordination.operations}: the executor, and the defaults of operations.
  *
  * @param concurrency Number of operations that run at a time. Of more than one, one turn is kept for critical operations.
  * @param queueCapacity Number of operations that may wait for their turn or for others.
@@ -68,7 +68,7 @@ public record OperationProperties(
             @DefaultValue("20s") Duration timeout,
             @DefaultValue("false") boolean runQueued) {}
 
-    /** {@return how operations are run that say nothing else} */
+    /** {@return the defaults of operations} */
     public OperationOptions options() {
         return new OperationOptions(
                 priority,

@@ -3,7 +3,7 @@ package io.coordination.spring.event;
 import io.coordination.operation.RollbackReport;
 
 /**
- * An application event: a rollback has failed or timed out, so somebody has to undo the operation by hand. Published once for each rollback. Listeners may block.
+ * An application event: a rollback has failed or timed out, so an operator has to undo the operation by hand. Published once for each rollback. Listeners may block.
  *
  * @param rollback without a failure if it has timed out; then it may still run
  */

@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The meters of the operations of one executor, tagged with its name; never with an id or a key. After 1000 names, all further ones share the name {@code (other)}. What
- * happens before {@link #bindTo} is not recorded.
+ * The meters of the operations of one executor, tagged with its name; never with an id or a key. After 1000 names, all further ones share the name {@code (other)}. An
+ * event before {@link #bindTo} is not recorded.
  */
 public final class OperationMeters implements OperationObserver, TurnTimes {
 

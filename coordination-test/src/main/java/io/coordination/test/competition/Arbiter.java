@@ -33,7 +33,7 @@ import org.junit.jupiter.api.function.Executable;
  */
 final class Arbiter implements LeaseStore, WakeUps {
 
-    /** What leadership is a lease on. */
+    /** The name of the locks of leaders. */
     static final String LEADER = "leader";
 
     private static final Holder OTHER = new Holder(new ProcessId("other-instance", 1), "as the test says");
@@ -52,7 +52,7 @@ final class Arbiter implements LeaseStore, WakeUps {
     private long tickets;
     private boolean isSilent;
 
-    /** What the application was granted. */
+    /** A lease of the application. */
     private static final class Tenant {
 
         final LeaseRequest request;
@@ -70,7 +70,7 @@ final class Arbiter implements LeaseStore, WakeUps {
         Subscription unused = store.subscribe(this::mayBeFree);
     }
 
-    // ---- what the application asks
+    // ---- calls of the application
 
     @Override
     public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
@@ -105,7 +105,7 @@ final class Arbiter implements LeaseStore, WakeUps {
         }
     }
 
-    /** Also while it is silent: nobody has to wait afterwards for what was given back meanwhile. */
+    /** Also works during an outage, so that the lock is free afterwards. */
     @Override
     public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
         store.release(resource, ticket, reply);
@@ -136,7 +136,7 @@ final class Arbiter implements LeaseStore, WakeUps {
         return new IllegalStateException("the test has cut the application off");
     }
 
-    // ---- what the other instance does
+    // ---- calls of the other instance
 
     /** Once the application has given it back. */
     HeldLock hold(Resource resource) {
@@ -161,7 +161,7 @@ final class Arbiter implements LeaseStore, WakeUps {
         });
     }
 
-    /** Whoever has it; the application may wait for it. */
+    /** Takes the lock from any holder. The application may wait for it. */
     HeldLock seize(Resource resource) {
         return take(resource, false, () -> {});
     }
@@ -235,7 +235,7 @@ final class Arbiter implements LeaseStore, WakeUps {
         monitor.change(() -> isSilent = true);
     }
 
-    /** Whoever has waited meanwhile asks again at once. */
+    /** Ends the outage, and wakes all waiters. */
     void speakAgain() {
         Set<Resource> wanted = monitor.within(() -> {
             isSilent = false;
@@ -250,9 +250,9 @@ final class Arbiter implements LeaseStore, WakeUps {
         errands.end();
     }
 
-    // ---- what there is
+    // ---- queries
 
-    /** Whether the application would wait for longer than the test lets it. The leader of a group waits for nobody who waits. */
+    /** Whether the application would wait for longer than the test lets it. Waits for leadership block no caller, and do not count. */
     boolean isWaitInVain(Resource resource) {
         return monitor.within(() -> {
             HeldLock held = others.get(resource);

@@ -17,7 +17,7 @@ public final class HeldLock {
     // Within the monitor of the arbiter
     boolean isKept;
 
-    /** What is done before it is given back to an application that waits; null if that has to go on waiting. */
+    /** Runs before the lock goes to the waiting application; null if the application has to go on waiting. */
     @Nullable
     Executable lastDeed;
 

@@ -10,10 +10,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Keeps tests from waiting: whoever wants a lock of the application in vain is told so at once, and not after the wait that is
- * configured.
- */
+/** Keeps tests from waiting: a caller that cannot get its lock is refused at once, instead of after the configured wait. */
 final class Impatience implements InvocationHandler {
 
     private final DistributedLockManager locks;

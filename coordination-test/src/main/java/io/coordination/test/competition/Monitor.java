@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Lets one thread at a time look and change something, and wait for a moment until others have changed it. */
 final class Monitor {
 
-    /** Nobody waits for so long unless something is wrong. */
+    /** A longer wait means that something is wrong. */
     static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private final Duration patience;

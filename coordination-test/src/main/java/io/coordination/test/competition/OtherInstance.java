@@ -25,7 +25,7 @@ import org.junit.jupiter.api.function.Executable;
  * other.assertLocked("seat", 12, () -> counter.sell(12));
  * }</pre>
  *
- * <p>What it does has happened when the method returns. Keys are compared by their text. Threads: any.
+ * <p>Each effect is complete when the method returns. Keys are compared by their text. Threads: any.
  */
 public final class OtherInstance {
 
@@ -54,13 +54,10 @@ public final class OtherInstance {
     }
 
     /**
-     * Takes a lock. Whoever wants it in the application is told that it is busy, at once instead of after the wait that is configured;
-     * or waits, with {@link HeldLock#untilAsked()}.
+     * Takes a lock. Callers in the application are refused at once, instead of after the configured wait. With {@link
+     * HeldLock#untilAsked()} they wait.
      *
-     * @param name that of the lock
-     * @param key which one of this name
-     * @return what it has, to be given back
-     * @throws IllegalStateException if the application has it, and does not give it back
+     * @throws IllegalStateException if the application holds the lock, and does not release it
      */
     public HeldLock holds(String name, Object key) {
         return arbiter.hold(Resource.of(name, key.toString()));
@@ -99,13 +96,10 @@ public final class OtherInstance {
     }
 
     /**
-     * Takes a lock that the application has, as after a pause for longer than its lease: it is lost there, and whoever has it is told. To
-     * be called while the method runs that is locked.
+     * Takes a lock away from the application, as after a pause longer than its lease. The holder is told of the loss.
+     * Call it while the locked method runs.
      *
-     * @param name that of the lock
-     * @param key which one of this name
-     * @return what it has, to be given back
-     * @throws IllegalStateException if the application does not have it
+     * @throws IllegalStateException if the application does not hold the lock
      */
     public HeldLock takesAway(String name, Object key) {
         return arbiter.takeAway(Resource.of(name, key.toString()));
@@ -172,8 +166,8 @@ public final class OtherInstance {
     // ---- links
 
     /**
-     * Cuts the application off from the other instances, and from whatever else arbitrates. Whoever wants a lock is told so at once. What
-     * the application has it keeps until its lease runs out, or is taken away.
+     * Cuts the application off from the store. Callers that want a lock fail at once. Held leases stay until they expire
+     * or are taken away.
      */
     public void disconnects() {
         arbiter.fallSilent();

@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 
-/** What is added to an application under test. Only loaded with Spring. */
+/** The beans that an application under test gets. Only loaded with Spring. */
 @Configuration(proxyBeanMethods = false)
 class OtherInstanceConfiguration {
 

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.function.Executable;
 
-/** What locks the application has taken, and what became of them. */
+/** Records the locks that the application has taken, and how they ended. */
 final class TakenLocks implements LockObserver {
 
     private final Monitor monitor;

@@ -5,8 +5,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 
 /**
- * Ports that nobody listens at, each given once. Below those that Linux gives to whoever dials: while an instance is down its
- * port must stay free for it. Each process takes them from a range of its own.
+ * Hands out free ports, each once. They lie below Linux's ephemeral ports, so the port of an instance stays free
+ * while it is down. Each process has its own range.
  */
 public final class Ports {
 

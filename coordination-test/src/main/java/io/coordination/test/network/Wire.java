@@ -12,8 +12,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
 
 /**
- * What lies between a process and another one that it dials: a port of its own that passes everything on, unless it is cut or silent.
- * What is under way when it falls silent arrives when it is healed, as on a network that sends again. Safe for any thread.
+ * A TCP proxy between a process and one that it dials. It can be cut, or fall silent. Data that is under way during
+ * silence arrives after healing, as with retransmission. Safe for any thread.
  */
 public final class Wire implements AutoCloseable {
 

@@ -5,10 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * What lies between processes that dial each other: for each two of them, and either direction of dialing, a port that passes on what is said until it is
- * cut or silent. Threads: any.
- */
+/** A {@link Wire} for each pair of processes, and each direction of dialing. Threads: any. */
 public final class Wires implements AutoCloseable {
 
     private record Way(String from, String to) {}
@@ -83,7 +80,7 @@ public final class Wires implements AutoCloseable {
         });
     }
 
-    /** All is well again. What was under way in silence arrives now. */
+    /** Ends all faults. Data that was held back arrives now. */
     public void heal() {
         all.values().forEach(Wire::heal);
     }

@@ -3,7 +3,7 @@ package io.coordination.test.simulation;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-/** What will happen, in order of time; of what happens at the same time, what was planned first goes first. */
+/** Future events by time. Events of the same time keep the order in which they were planned. */
 final class Agenda {
 
     private final PriorityQueue<Planned> planned =

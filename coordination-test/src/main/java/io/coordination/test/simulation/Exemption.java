@@ -3,8 +3,8 @@ package io.coordination.test.simulation;
 import java.util.Arrays;
 
 /**
- * What is not guaranteed, as a predicate over what has happened in a run. Where one holds, two may hold a lease by their own
- * judgement, or tokens may fall; what a fenced register accepts is checked all the same.
+ * Faults that the guarantees exclude. After one, two processes may consider their leases valid, or tokens may fall.
+ * The fenced register is still checked.
  */
 enum Exemption {
     /** Clock rates are further apart than one per cent from the true one. */
@@ -57,7 +57,7 @@ enum Exemption {
 
     abstract boolean holds(Happened happened);
 
-    /** What {@link Exemption} looks at. */
+    /** The faults of one run. */
     static final class Happened {
         boolean rateBeyondOnePercent;
         boolean wallClocksTooFarApart;

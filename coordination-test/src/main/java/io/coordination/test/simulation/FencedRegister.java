@@ -4,7 +4,7 @@ import io.coordination.lock.Lease;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A resource that refuses a token lower than one it has accepted. Whoever has a lease writes to it, also long after the lease
+ * A resource that refuses a token lower than one it has accepted. Each holder writes to it, also long after its lease
  * has ended.
  */
 final class FencedRegister {

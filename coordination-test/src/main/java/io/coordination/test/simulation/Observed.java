@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What callers have seen, and what must hold of it: nobody holds what another holds, each by its own judgement; tokens rise in
- * the order of the grants; a fenced register is never written by two leases with one token; some order explains it all.
+ * Checks the history of the callers: one holder at a time, tokens that rise with the grants, one lease for each token
+ * in the fenced register, and linearizability.
  */
 final class Observed {
 
@@ -41,7 +41,7 @@ final class Observed {
 
     private record Wait(Resource resource, long since) {}
 
-    // ---- what happens
+    // ---- events
 
     void started(SimulatedProcess process) {
         held.put(process, new ArrayList<>());
@@ -99,13 +99,13 @@ final class Observed {
     }
 
     void violated(String what) {
-        // What happens in callbacks cannot throw through those who call them.
+        // A callback cannot throw, as its caller would catch the exception
         if (violation == null) {
             violation = what;
         }
     }
 
-    // ---- what must hold
+    // ---- invariants
 
     void check() {
         Map<Resource, Lease> holders = new HashMap<>();

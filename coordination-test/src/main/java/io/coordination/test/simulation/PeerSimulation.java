@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * Managers over a majority of peers, under everything that can go wrong; then the faults stop, and everybody must be served.
- * One seed decides everything, the mix of faults included. What must hold after each event: see {@link Observed}.
+ * Runs managers on voters under all kinds of faults. Then the faults stop, and all waiters must be served. One seed
+ * decides everything. {@link Observed} checks each event.
  */
 public final class PeerSimulation {
 
@@ -20,7 +20,7 @@ public final class PeerSimulation {
     /** Everybody, one after another, with the leases of the dead running out before. */
     private static final long HEALED_TIME = 60 * GRANT;
 
-    /** Voters keep what nobody wants for up to four times the difference of clocks, and a lease length runs out before. */
+    /** Voters keep unused records for up to four times the difference of clocks, after the lease has expired. */
     private static final long DRAINED_TIME = 4 * GRANT;
 
     private static final List<Resource> RESOURCES = List.of(Resource.named("report"), Resource.of("seat", "1"));
@@ -127,7 +127,7 @@ public final class PeerSimulation {
         });
     }
 
-    // ---- what processes are there for
+    // ---- the work of the processes
 
     private void think(SimulatedProcess process) {
         if (healed) {

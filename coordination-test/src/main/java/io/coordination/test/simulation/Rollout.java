@@ -40,7 +40,7 @@ final class Rollout {
         return list;
     }
 
-    /** What is given as the list before, until the change is over. */
+    /** The previous list of voters, while a change is under way. */
     List<String> previousOf(List<String> list) {
         return list.equals(voters) ? previous : list;
     }

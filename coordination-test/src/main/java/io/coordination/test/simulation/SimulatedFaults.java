@@ -3,7 +3,7 @@ package io.coordination.test.simulation;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** What goes wrong in a run, until it ends. */
+/** Injects the faults of a run. */
 final class SimulatedFaults {
 
     private static final long MILLIS = 1_000_000;
@@ -90,7 +90,7 @@ final class SimulatedFaults {
         });
     }
 
-    /** What a crash leaves of the data directory. */
+    /** Decides whether the data directory survives a crash. */
     private void forget(String node) {
         if (setting.dataDirectories() && random.nextInt(4) == 0) {
             observed.count("data directories lost");

@@ -6,10 +6,7 @@ import io.coordination.time.TimeSource;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/**
- * The clocks and the timer of one process, and whether it can act. What should happen while it is paused or suspended happens
- * afterwards; what should happen after it is dead does not.
- */
+/** The clocks and the timer of one process. Its tasks wait while it is paused or suspended, and never run after its death. */
 final class SimulatedMachine implements TimeSource, Scheduler {
 
     private static final long WALL_START_MICROS = 1_700_000_000_000_000L;

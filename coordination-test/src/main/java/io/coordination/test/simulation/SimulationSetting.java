@@ -5,7 +5,7 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a run is about, drawn from its seed.
+ * The settings of a run, drawn from its seed.
  *
  * @param voters how many vote at the beginning
  * @param workers how many members never vote
