@@ -3,6 +3,7 @@ package io.coordination.causal;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Logs each decision at DEBUG, and problems at higher levels. */
 final class MessageLog implements MessageObserver {
@@ -90,12 +91,14 @@ final class MessageLog implements MessageObserver {
                     left.process(),
                     left.reason());
         } else {
-            log.warn(
-                    "{} is not waited for any more ({}). It has not handled messages {} to {} of this process.",
-                    left.process(),
-                    left.reason(),
-                    left.firstUnhandled(),
-                    left.lastUnhandled());
+            // A process that shuts down is expected to miss the last messages
+            log.atLevel(left.reason() == MemberLeft.Reason.GOODBYE ? Level.INFO : Level.WARN)
+                    .log(
+                            "{} is not waited for any more ({}). It has not handled messages {} to {} of this process.",
+                            left.process(),
+                            left.reason(),
+                            left.firstUnhandled(),
+                            left.lastUnhandled());
         }
     }
 

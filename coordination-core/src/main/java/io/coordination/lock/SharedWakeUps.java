@@ -26,33 +26,55 @@ public final class SharedWakeUps implements WakeUps {
     public static final String EVERYBODY = "";
 
     private final String self;
-    private final Consumer<String> carrier;
+    private final boolean reachesAll;
+    private volatile Consumer<String> carrier;
     private final List<Consumer<? super Resource>> listeners = new CopyOnWriteArrayList<>();
 
     /** The carrier takes a text for all processes, with or without this one, and may lose it. */
     public SharedWakeUps(ProcessId self, Consumer<String> carrier) {
+        this(self, carrier, true);
+    }
+
+    private SharedWakeUps(ProcessId self, Consumer<String> carrier, boolean reachesAll) {
         this.self = self.toString();
+        this.reachesAll = reachesAll;
         this.carrier = carrier;
     }
 
+    /** Wake-ups that may not reach all processes of the store. They reach none before {@link #useLinks}. */
+    public static SharedWakeUps partial(ProcessId self) {
+        return new SharedWakeUps(self, text -> {}, false);
+    }
+
     public static SharedWakeUps over(Channel channel, ProcessId self) {
-        SharedWakeUps wakeUps = new SharedWakeUps(self, text -> {
+        SharedWakeUps wakeUps = new SharedWakeUps(self, text -> {});
+        wakeUps.useLinks(channel);
+        return wakeUps;
+    }
+
+    /** If false, a holder must assume that other processes wait, and waiters must poll. */
+    public boolean reachesAll() {
+        return reachesAll;
+    }
+
+    /** Sends and receives over this channel from now on. */
+    public void useLinks(Channel channel) {
+        carrier = text -> {
             Body body = Body.of(text.getBytes(StandardCharsets.UTF_8));
             for (Member member : channel.members()) {
                 if (member.linked() != null) {
                     channel.send(member.node(), Lane.CONTROL, DESTINATION, body);
                 }
             }
-        });
+        };
         channel.receive(DESTINATION, (from, body) -> {
             try {
-                wakeUps.received(new String(body.bytes(), StandardCharsets.UTF_8));
+                received(new String(body.bytes(), StandardCharsets.UTF_8));
             } catch (IllegalArgumentException malformed) {
                 throw new MalformedMessageException(
                         "A wake-up of " + from + " is malformed: " + malformed.getMessage());
             }
         });
-        return wakeUps;
     }
 
     /** Tells all processes that a resource may be free. */

@@ -37,6 +37,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     private final OwnConnections database;
     private final LockTable table;
     private final @Nullable SharedWakeUps wakeUps;
+    private final boolean wakesAll;
     private volatile @Nullable LeaseSql sql;
 
     /**
@@ -49,6 +50,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
         this.database = new OwnConnections(dataSource, patience);
         this.table = table;
         this.wakeUps = wakeUps;
+        this.wakesAll = wakeUps != null && wakeUps.reachesAll();
     }
 
     /**
@@ -75,14 +77,14 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
         LeaseRow row = run(jdbc -> sql(jdbc).take(jdbc, request));
         if (row.isGrantedTo(request)) {
             // Without wake-ups the holder does not hear of later waiters
-            boolean othersMayWait = wakeUps == null || !row.next().isEmpty() || row.othersWait();
+            boolean othersMayWait = !wakesAll || !row.next().isEmpty() || row.othersWait();
             return new AcquireAnswer.Granted(row.tokenBase(), request.sentAt(), othersMayWait);
         }
-        if (wakeUps == null) {
+        if (!wakesAll) {
             return new AcquireAnswer.Busy(
                     Duration.ZERO, row.busy().holder(), row.busy().elsewhere());
         }
-        if (row.isHeldAndNextIs(request)) {
+        if (wakeUps != null && row.isHeldAndNextIs(request)) {
             wakeUps.wanted(request.resource(), row.process());
         }
         return row.busy();
@@ -91,7 +93,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     @Override
     public AcquireAnswer.@Nullable Granted reacquire(Ticket released, LeaseRequest request) throws SQLException {
         long base = run(jdbc -> sql(jdbc).retake(jdbc, released, request));
-        return base == 0 ? null : new AcquireAnswer.Granted(base, request.sentAt(), wakeUps == null);
+        return base == 0 ? null : new AcquireAnswer.Granted(base, request.sentAt(), !wakesAll);
     }
 
     @Override
@@ -107,7 +109,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
             List<Long> waiting = jdbc.queryForList(look, Long.class, id, ticket);
             return waiting.isEmpty()
                     ? new RenewAnswer.NotHeld()
-                    : new RenewAnswer.Renewed(request.sentAt(), wakeUps == null || waiting.get(0) != 0);
+                    : new RenewAnswer.Renewed(request.sentAt(), !wakesAll || waiting.get(0) != 0);
         });
     }
 

@@ -8,11 +8,18 @@ import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.MessageSettings;
 import io.coordination.connection.ConnectionStateSynchronizer;
 import io.coordination.election.InstanceCoordinator;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.LockStatus;
+import io.coordination.lock.Resource;
+import io.coordination.lock.WakeUps;
 import io.coordination.spring.actuate.CoordinationEndpoint;
 import io.coordination.spring.actuate.CoordinationNode;
 import io.coordination.spring.actuate.PeerReport;
 import io.coordination.stomp.FreePort;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -101,6 +108,29 @@ class IdenticalCopiesTests {
         var second = start(store, "--coordination.peers.direct=" + direct);
         first.getBean(CrossInstanceSynchronizer.class).publish("prices", "5");
         eventually(() -> assertThat(second.getBean(Shop.class).heard).containsExactly("5"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"H2", "MARIADB"})
+    void aReleaseWakesCopiesOverTheirLinks(String store) throws InterruptedException {
+        var holder = start(store);
+        DistributedLockManager waiter = start(store).getBean(DistributedLockManager.class);
+        // This copy does not wait, so it does not poll
+        List<Resource> heard = new CopyOnWriteArrayList<>();
+        start(store).getBean(WakeUps.class).subscribe(heard::add);
+        eventually(() -> assertThat(members(holder))
+                .extracting(PeerReport.MemberRow::state)
+                .containsExactly("up", "up"));
+        Resource seat = Resource.named("seat");
+        Lease held = holder.getBean(DistributedLockManager.class).acquire(seat);
+        CompletableFuture<Lease> next = waiter.acquireAsync(seat, LockOptions.defaults());
+        eventually(
+                () -> assertThat(waiter.status(seat).map(LockStatus::elsewhere)).isPresent());
+
+        held.close();
+
+        next.join().close();
+        eventually(() -> assertThat(heard).contains(seat));
     }
 
     private void awaitOneLeader() {

@@ -84,7 +84,9 @@ public final class CoordinationDiscoveryAutoConfiguration {
     }
 
     @Bean(destroyMethod = "close")
-    PeerChannel coordinationChannel(Discovery discovery, ApplicationEvents events) {
+    PeerChannel coordinationChannel(
+            Discovery discovery, ApplicationEvents events, ObjectProvider<JdbcWakeUps> wakeUps) {
+        wakeUps.ifAvailable(each -> each.discovered(discovery.channel()));
         Channel.Subscription unused = discovery.channel().watch(events::memberChanged);
         return discovery.channel();
     }

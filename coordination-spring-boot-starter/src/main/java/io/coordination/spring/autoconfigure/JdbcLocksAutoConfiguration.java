@@ -62,7 +62,7 @@ public final class JdbcLocksAutoConfiguration {
             OwnProcess own,
             ObjectProvider<Channel> channel) {
         DataSources dataSources = new DataSources(properties.jdbc(), beans);
-        // Not over discovered links: instances that share the locks need not be among them
+        // Discovered links are not enough: instances that share the locks need not be among them
         Channel links =
                 beans.getBeanNamesForType(Discovery.class, false, false).length > 0 ? null : channel.getIfAvailable();
         return JdbcWakeUps.of(links, dataSources, PATIENCE, own.id());
@@ -100,7 +100,7 @@ public final class JdbcLocksAutoConfiguration {
     @Bean(destroyMethod = "close")
     PolledLeaseStore coordinationPolledLeaseStore(JdbcLeaseStore store, JdbcWakeUps wakeUps, OwnProcess own) {
         return new PolledLeaseStore(
-                store, store::free, wakeUps.here(), "coordination-free-locks", own.time(), own.scheduler());
+                store, store::free, wakeUps.shared(), "coordination-free-locks", own.time(), own.scheduler());
     }
 
     @Bean(destroyMethod = "close")

@@ -1,0 +1,38 @@
+package io.coordination.causal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.coordination.ProcessId;
+import io.coordination.causal.MessageObserver.MemberLeft;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
+
+class MessageLogTests {
+
+    @ParameterizedTest
+    @CsvSource({"GOODBYE,INFO", "REPLACED,INFO", "SILENT,WARN", "BEHIND,WARN"})
+    void warnsOnlyOfAProcessThatLeavesUnexpectedly(MemberLeft.Reason reason, String level) {
+        Logger logger = (Logger) LoggerFactory.getLogger("io.coordination.causal");
+        Level before = logger.getLevel();
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        logger.addAppender(lines);
+        logger.setLevel(Level.INFO);
+        try {
+            new MessageLog().left(new MemberLeft(new ProcessId("leaving", 1), reason, 3, 3));
+        } finally {
+            logger.setLevel(before);
+            logger.detachAppender(lines);
+        }
+
+        assertThat(lines.list)
+                .filteredOn(line -> line.getFormattedMessage().startsWith("leaving/1"))
+                .extracting(ILoggingEvent::getLevel)
+                .containsExactly(Level.valueOf(level));
+    }
+}
