@@ -55,6 +55,10 @@ final class ResourceLock {
     Waiter want(LockOptions options, Holder holder, Moment now) {
         loseIfOver(now);
         Waiter waiter = new Waiter(resource, options, holder, tickets.next(now), now);
+        if (isShuttingDown) {
+            effects.add(new Effect.Refuse(waiter, Refusal.SHUT_DOWN, now));
+            return waiter;
+        }
         long base = fastPath != null && isIdle() ? fastPath.tryAcquire(waiter, now) : 0;
         if (base != 0) {
             give(waiter, new Tenure(waiter.ticket, options.lease(), base, now), now);
@@ -277,7 +281,7 @@ final class ResourceLock {
         asking = null;
         Tenure begun = new Tenure(request.ticket(), request.lease(), granted.tokenBase(), granted.countsFrom());
         begun.noteOthers(granted.othersMayWait(), now);
-        Waiter first = Objects.requireNonNull(waiters.queue.peek(), "whoever asks has a waiter");
+        Waiter first = Objects.requireNonNull(waiters.queue.peek(), "a request has a waiter");
         if (begun.isOver(now)) {
             releases.begin(request.ticket(), request.lease(), now);
             // A released ticket is never used again.

@@ -279,12 +279,11 @@ final class StripedLockManager implements DistributedLockManager {
     }
 
     private Waiter want(ResourceLock lock, LockOptions options, Moment now) {
-        Waiter waiter = lock.want(options, holder(), now);
         if (census.isShuttingDown()) {
             // Admitted just before; the sweep over the stripes may have passed here already.
             lock.shutDown(now);
         }
-        return waiter;
+        return lock.want(options, holder(), now);
     }
 
     private Holder holder() {
