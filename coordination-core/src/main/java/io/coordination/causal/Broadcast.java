@@ -16,6 +16,7 @@ import io.coordination.channel.Body;
 import io.coordination.time.Alarm;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,12 +62,12 @@ final class Broadcast {
     /**
      * To be followed by {@link #tick}.
      *
-     * @param isAlone whether there can be no other process
-     * @param nodes that are listed, and may start now as well
+     * @param areRunning whether the nodes are known to be those that run now
+     * @param nodes the others that are listed or registered
      */
-    void start(boolean isAlone, Collection<String> nodes, long now) {
+    void start(boolean areRunning, Collection<String> nodes, long now) {
         stability.await(nodes, now);
-        joining.start(isAlone, now);
+        joining.start(areRunning ? Set.copyOf(nodes) : null, now);
     }
 
     /** Tells all others not to wait for this process. */

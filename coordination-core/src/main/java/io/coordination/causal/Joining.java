@@ -11,6 +11,7 @@ import io.coordination.time.Alarm;
 import java.io.ByteArrayOutputStream;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -25,7 +26,7 @@ final class Joining {
     /** Others may be starting too, and links take a moment. */
     private static final long LOOKS_AROUND = 1_000_000_000;
 
-    /** Applies while there is no link: messages that are published before others are found do not reach them. */
+    /** Applies while links are missing: messages that are published before others are found do not reach them. */
     private static final long LOOKS_FOR_LINKS = 5 * LOOKS_AROUND;
 
     /** A linked process that sends no digest for so long takes no part. */
@@ -42,7 +43,9 @@ final class Joining {
     private final Outlet outlet;
     private final Deliveries deliveries;
     private Phase phase = Phase.JOINING;
-    private boolean isAlone;
+    /** The other nodes that were running at the start; null if that is not known. */
+    private @Nullable Set<String> running;
+
     private long startedAt = Alarm.NEVER;
     private long askAt = Alarm.NEVER;
 
@@ -72,8 +75,8 @@ final class Joining {
         return phase == Phase.JOINED;
     }
 
-    void start(boolean alone, long now) {
-        isAlone = alone;
+    void start(@Nullable Set<String> others, long now) {
+        running = others;
         startedAt = now;
         askAt(now);
     }
@@ -104,7 +107,7 @@ final class Joining {
             outlet.wakeBy(askAt);
             return false;
         }
-        if (phase == Phase.JOINING && donor == null && (isAlone || isFirst(now))) {
+        if (phase == Phase.JOINING && donor == null && (Set.of().equals(running) || isFirst(now))) {
             end(Phase.JOINED);
             return true;
         }
@@ -145,8 +148,7 @@ final class Joining {
 
     /** Of the processes that begin at the same time, the first by name waits for no other. */
     private boolean isFirst(long now) {
-        boolean isLinked = processes.remotes.values().stream().anyMatch(remote -> remote.linked);
-        if (now - startedAt < (isLinked ? LOOKS_AROUND : LOOKS_FOR_LINKS)) {
+        if (now - startedAt < (hasFoundOthers() ? LOOKS_AROUND : LOOKS_FOR_LINKS)) {
             return false;
         }
         return processes.remotes.values().stream().noneMatch(remote -> {
@@ -154,6 +156,18 @@ final class Joining {
             boolean isLater = remote.phase == Phase.JOINING && remote.process.compareTo(processes.self) > 0;
             return remote.linked && !isSilent && !isLater;
         });
+    }
+
+    /** A running node that has sent no digest yet may take part already. */
+    private boolean hasFoundOthers() {
+        if (running == null) {
+            return processes.remotes.values().stream().anyMatch(remote -> remote.linked);
+        }
+        return processes.remotes.values().stream()
+                .filter(remote -> remote.linked && remote.phase != null)
+                .map(remote -> remote.process.nodeId())
+                .collect(Collectors.toSet())
+                .containsAll(running);
     }
 
     /** Takes a part of the cut. Returns whether it was the last one, and this process takes part from now on. */

@@ -150,7 +150,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
                         .filter(Objects::nonNull)
                         .forEach(process -> broadcast.linked(process, now));
                 broadcast.start(
-                        channel == null || channel.discovers() && members.isEmpty(),
+                        channel == null || channel.discovers(),
                         members.stream().map(Member::node).toList(),
                         now);
             }

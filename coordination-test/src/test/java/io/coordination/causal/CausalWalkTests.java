@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.coordination.Mutant;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,12 @@ class CausalWalkTests {
     @ValueSource(longs = {650, 2742, 6138, 9898, 15894})
     void aProcessThatLinksAgainIsWaitedFor(long seed) {
         assertThat(SimulateMessages.violation(seed)).isNull();
+    }
+
+    @Test
+    void aPhaseFromAnEarlierLinkIsNoticed() {
+        assertThat(Mutant.of(Broadcast.class, "remote.phase = null;", "").run(() -> SimulateMessages.violation(2742)))
+                .contains("is DELIVERED, but");
     }
 
     private static Map<String, Long> perThousand(Map<String, Long> counts, long seeds) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.Mutant;
 import io.coordination.causal.Instances.Instance;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Rules that walks meet too rarely: a script breaks something without the rule, and nothing with it. */
@@ -112,6 +114,32 @@ class CausalWitnessTests {
         Story story = new Story();
         all.start("x", told(story));
         return story.text;
+    }
+
+    @Test
+    void copiesThatStartTogetherWaitForARegisteredOne() {
+        assertThat(newsOfACopyWithASlowLink()).isEmpty();
+        assertThat(Mutant.of(Joining.class, "running == null", "$0 || startedAt >= 0")
+                        .run(CausalWitnessTests::newsOfACopyWithASlowLink))
+                .contains("skipped 1 to 1 of old/1");
+    }
+
+    private static List<String> newsOfACopyWithASlowLink() {
+        Instances all = new Instances();
+        all.links.areDiscovered = true;
+        all.start("old", told(new Story())).publish("story", "before ");
+        List<Instance> copies = new ArrayList<>();
+        for (String node : List.of("a", "b")) {
+            all.links.cut("old", node);
+            Instance copy = all.create(node, builder -> builder);
+            copy.end.list("old");
+            copy.start();
+            copies.add(copy);
+        }
+        all.pass(CUT);
+        all.links.heal();
+        all.awaitPart();
+        return copies.get(0).news;
     }
 
     /** One that is handed nothing. */

@@ -38,6 +38,9 @@ public final class SimulatedLinks {
     /** Whether any link was ever cut. */
     public boolean wereCut;
 
+    /** Whether the members of each end are registered, and so known to run. */
+    public boolean areDiscovered;
+
     public SimulatedLinks(VirtualTime time, SplittableRandom random, double loss, double doubling, double fullness) {
         this.time = time;
         this.random = random;
@@ -275,6 +278,11 @@ public final class SimulatedLinks {
         public Subscription watch(Consumer<? super MemberChange> watcher) {
             watchers.add(watcher);
             return () -> watchers.remove(watcher);
+        }
+
+        @Override
+        public boolean discovers() {
+            return areDiscovered;
         }
 
         @Override
