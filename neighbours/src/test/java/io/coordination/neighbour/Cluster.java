@@ -88,7 +88,7 @@ final class Cluster implements AutoCloseable {
         arguments.add("--coordination.peers.members.plain=ws://localhost:" + PLAIN_PORT);
         arguments.add("--coordination.peers.address=localhost");
         arguments.add("--coordination.peers.secret=a secret for tests only");
-        arguments.add("--coordination.peers.grant=1s");
+        arguments.add("--coordination.peers.grant=5s");
         SpringApplication starting = new SpringApplication(application);
         starting.setWebApplicationType(type);
         return starting.run(arguments.toArray(String[]::new));

@@ -30,7 +30,6 @@ import org.springframework.web.bind.annotation.RestController;
 class BlockedRequestsTests {
 
     private static final int REQUESTS = 50;
-    private static final Duration GRANT = Duration.ofSeconds(1);
 
     private final Instances instances = new Instances(
             Application.class,
@@ -65,17 +64,17 @@ class BlockedRequestsTests {
 
         try (Lease held = instances.locks("box-a").acquire(Resource.named("held"))) {
             held.onLost(loss -> lost.incrementAndGet());
-            long end = System.nanoTime() + 3 * GRANT.toNanos();
-            int obtained = 0;
-            while (System.nanoTime() < end) {
+            Duration before;
+            do {
+                before = held.remaining();
                 for (String node : Instances.VOTERS) {
                     try (Lease lease = instances.locks(node).acquire(Resource.named("busy"))) {
                         lease.ensureHeld();
-                        obtained++;
                     }
                 }
-            }
-            assertThat(obtained).isGreaterThan(Instances.VOTERS.size());
+                held.ensureHeld();
+                // Only a renewal makes the remaining time longer
+            } while (held.remaining().compareTo(before) <= 0);
             assertThat(held.state()).isEqualTo(LeaseState.HELD);
         }
         assertThat(lost).hasValue(0);

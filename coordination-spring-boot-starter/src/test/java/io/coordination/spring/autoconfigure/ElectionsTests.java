@@ -86,7 +86,7 @@ class ElectionsTests {
 
     @Test
     void anotherOneFollowsWhenTheLeaderNamesItStepsDownOrItsApplicationCloses() {
-        Instances.VOTERS.forEach(node -> instances.start(node, GROUP + "lease=1s"));
+        Instances.VOTERS.forEach(node -> instances.start(node, GROUP + "lease=5s"));
         Leader first = awaitLeader();
         String named = Instances.VOTERS.stream()
                 .filter(node -> !node.equals(first.process().nodeId()))

@@ -48,9 +48,8 @@ final class Instances implements AutoCloseable {
         arguments.add("--coordination.node-id=" + node);
         arguments.add("--coordination.peers.secret=a secret for tests only");
         arguments.add("--coordination.peers.address=localhost");
-        if (arguments.stream().noneMatch(argument -> argument.startsWith("--coordination.peers.grant="))) {
-            arguments.add("--coordination.peers.grant=1s");
-        }
+        // Leases must outlast a garbage collection in this JVM, which can take a second
+        arguments.add("--coordination.peers.grant=5s");
         arguments.add("--server.port=0");
         ports.forEach(
                 (member, port) -> arguments.add("--coordination.peers.members." + member + "=ws://localhost:" + port));

@@ -20,9 +20,8 @@ class PeerReadinessTests {
 
     @Test
     void whenItsVoteCountsUnlessTheApplicationHasTakenItsReadinessBack() {
-        // Long enough to see an instance whose vote does not count yet
         try (Instances instances =
-                new Instances(Application.class, WebApplicationType.NONE, "--coordination.peers.grant=4s")) {
+                new Instances(Application.class, WebApplicationType.NONE)) {
             instances.start("box-a");
             await(instances, "box-a", ReadinessState.REFUSING_TRAFFIC);
             assertThat(health(instances, "box-a")).isEqualTo(Status.OUT_OF_SERVICE);

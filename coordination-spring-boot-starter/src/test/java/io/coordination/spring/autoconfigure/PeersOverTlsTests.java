@@ -113,7 +113,7 @@ class PeersOverTlsTests {
         List<String> arguments = new ArrayList<>();
         arguments.add("--coordination.node-id=" + node);
         arguments.add("--coordination.peers.address=localhost");
-        arguments.add("--coordination.peers.grant=1s");
+        arguments.add("--coordination.peers.grant=5s");
         arguments.add("--coordination.peers.ssl.bundle=links");
         ports.forEach(
                 (member, port) -> arguments.add("--coordination.peers.members." + member + "=wss://localhost:" + port));
