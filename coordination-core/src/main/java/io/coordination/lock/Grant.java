@@ -81,7 +81,7 @@ final class Grant implements Outcome {
         return state == LeaseState.LOST || state == LeaseState.RELEASED;
     }
 
-    /** Of a grant that is over. */
+    /** Valid only when the grant is over. */
     Duration heldFor() {
         return Duration.ofNanos(Math.max(0, endedAt - grantedAt.nanos()));
     }
@@ -113,6 +113,15 @@ final class Grant implements Outcome {
     /** True for the last handle. */
     boolean closeHandle() {
         return HANDLES.decrementAndGet(this) == 0;
+    }
+
+    /** When its lock needs the next step, on the monotonic clock. */
+    long due() {
+        long ofLease = waiter.options.renew() ? Math.min(tenure.deadline(), tenure.renewalDue()) : tenure.deadline();
+        if (isOver()) {
+            return Math.min(ofLease, keptUntil());
+        }
+        return Math.min(ofLease, warnedOfLongHold ? heldUntil() : halfOfHold());
     }
 
     /** Others are kept out until then, even if this grant has ended. */

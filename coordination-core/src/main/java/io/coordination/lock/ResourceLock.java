@@ -34,11 +34,8 @@ final class ResourceLock {
     /** Present exactly in the state ASKING. */
     private @Nullable StoreRequest asking;
 
-    /** Present exactly in the states HELD and RESTING. */
+    /** Present exactly in the states HELD and RESTING. In RESTING it is over. */
     private @Nullable Grant grant;
-
-    /** Whether the grant is over, and its lease is kept until the minimum hold has passed. */
-    private boolean isResting;
 
     private boolean isShuttingDown;
 
@@ -83,9 +80,9 @@ final class ResourceLock {
         if (waiters.queue.remove(waiter)) {
             effects.add(new Effect.GaveUp(waiter, now));
             withdrawIfNobodyWaits(now);
-        } else if (grant != null && grant.waiter == waiter && !isResting) {
+        } else if (grant != null && grant.waiter == waiter && !grant.isOver()) {
             released(grant, now);
-            if (isResting && grant != null) {
+            if (grant != null && grant.isOver()) {
                 // Nothing was done under it.
                 passOn(grant.tenure, now);
             }
@@ -116,16 +113,14 @@ final class ResourceLock {
         }
         if (answer instanceof RenewAnswer.Renewed renewed) {
             held.tenure.renewed(renewed, now);
-            if (!isResting) {
+            if (!held.isOver()) {
                 held.atRisk(false);
             }
         } else if (answer instanceof RenewAnswer.NotHeld) {
             lose(held, LeaseLoss.Reason.TAKEN, now);
         } else if (answer instanceof RenewAnswer.Unknown unknown) {
             held.tenure.renewalFailed();
-            if (!isResting) {
-                atRisk(held, unknown.cause());
-            }
+            atRisk(held, unknown.cause());
         }
     }
 
@@ -145,18 +140,14 @@ final class ResourceLock {
         }
         ended.released(now);
         effects.add(new Effect.Ended(ended));
-        if (ended.keptUntil() > now.nanos()) {
-            isResting = true;
-            if (isShuttingDown) {
-                leaveToRunOut(ended, now);
-            }
-        } else {
+        if (ended.keptUntil() <= now.nanos()) {
             passOn(ended.tenure, now);
+        } else if (isShuttingDown) {
+            leaveToRunOut(ended, now);
         }
     }
 
     private void passOn(Tenure current, Moment now) {
-        isResting = false;
         Waiter next = waiters.queue.peek();
         if (next != null && current.mayHandOverTo(next, now)) {
             current.handOver();
@@ -211,7 +202,7 @@ final class ResourceLock {
         loseIfOver(now);
         isShuttingDown = true;
         refuse(waiters.take(waiter -> true), Refusal.SHUT_DOWN, now);
-        if (isResting && grant != null) {
+        if (grant != null && grant.isOver()) {
             leaveToRunOut(grant, now);
         }
     }
@@ -222,14 +213,7 @@ final class ResourceLock {
     long due() {
         long due = Math.min(releases.due(), waiters.due());
         due = asking == null ? due : Math.min(due, asking.due());
-        if (grant != null) {
-            due = Math.min(due, grant.tenure.deadline());
-            due = grant.waiter.options.renew() ? Math.min(due, grant.tenure.renewalDue()) : due;
-            due = Math.min(
-                    due,
-                    isResting ? grant.keptUntil() : grant.warnedOfLongHold ? grant.heldUntil() : grant.halfOfHold());
-        }
-        return due;
+        return grant == null ? due : Math.min(due, grant.due());
     }
 
     boolean isIdle() {
@@ -299,14 +283,12 @@ final class ResourceLock {
 
     private void give(Waiter waiter, Tenure current, Moment now) {
         grant = new Grant(waiter, current, now);
-
         effects.add(new Effect.Give(grant));
     }
 
     /** Releases the lease, and asks for a new one for the next waiter. */
     private void end(Tenure over, Moment now) {
         grant = null;
-        isResting = false;
         releases.begin(over.ticket, over.lease, now);
         Waiter next = waiters.queue.peek();
         if (next != null) {
@@ -322,7 +304,7 @@ final class ResourceLock {
     }
 
     private void lose(Grant held, LeaseLoss.Reason reason, Moment now) {
-        if (!isResting) {
+        if (!held.isOver()) {
             held.lost(reason, now);
             effects.add(new Effect.Ended(held));
         }
@@ -333,36 +315,37 @@ final class ResourceLock {
     private void leaveToRunOut(Grant last, Moment now) {
         Duration left = Duration.ofNanos(Math.max(1_000_000, last.keptUntil() - now.nanos()));
         effects.add(new Effect.Renew(new LeaseRequest(resource, last.tenure.ticket, left, last.waiter.holder, now)));
-        isResting = false;
         grant = null;
     }
 
     private void watch(Grant held, Moment now) {
-        if (isResting && held.keptUntil() <= now.nanos()) {
+        if (held.isOver() && held.keptUntil() <= now.nanos()) {
             passOn(held.tenure, now);
             return;
         }
-        if (!isResting && held.heldUntil() <= now.nanos()) {
+        if (!held.isOver() && held.heldUntil() <= now.nanos()) {
             lose(held, LeaseLoss.Reason.MAXIMUM_HOLD, now);
             return;
         }
         Tenure current = held.tenure;
         if (held.waiter.options.renew() && current.renewalDue() <= now.nanos()) {
-            if (current.renewalLeaves(now) && !isResting) {
+            if (current.renewalLeaves(now)) {
                 atRisk(held, null);
             }
             effects.add(new Effect.Renew(
                     new LeaseRequest(resource, current.ticket, current.lease, held.waiter.holder, now)));
         }
-        if (!isResting && !held.warnedOfLongHold && held.halfOfHold() <= now.nanos()) {
+        if (!held.isOver() && !held.warnedOfLongHold && held.halfOfHold() <= now.nanos()) {
             held.warnedOfLongHold = true;
             effects.add(new Effect.HeldLong(held));
         }
     }
 
     private void atRisk(Grant held, @Nullable Throwable cause) {
-        held.atRisk(true);
-        effects.add(new Effect.AtRisk(held, cause));
+        if (!held.isOver()) {
+            held.atRisk(true);
+            effects.add(new Effect.AtRisk(held, cause));
+        }
     }
 
     void refuseThoseOutOfTime(Moment now) {

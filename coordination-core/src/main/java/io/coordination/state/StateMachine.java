@@ -1,7 +1,5 @@
 package io.coordination.state;
 
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -267,21 +265,8 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     }
 
     private TransitionRecord<S> record(TransitionRequest<S, E> request, TransitionResult<S> result, long begun) {
-        Duration took = request.calledAt < 0
-                ? Duration.ZERO
-                : Duration.ofNanos(settings.time().nanos() - request.calledAt);
-        TransitionRecord<S> entry = new TransitionRecord<>(
-                ++number,
-                result.status(),
-                result.from(),
-                result.to(),
-                request.event == null ? null : String.valueOf(request.event),
-                result.version(),
-                Instant.ofEpochSecond(begun / 1_000_000, begun % 1_000_000 * 1_000),
-                took,
-                result.cause() == null ? null : String.valueOf(result.cause()));
+        TransitionRecord<S> entry = request.end(++number, result, begun, settings.time());
         remember(entry);
-        request.record = entry;
         settings.observers().tell(observer -> observer.ended(this, entry));
         for (Throwable failure : result.rollbackFailures()) {
             settings.observers().tell(observer -> observer.notUndone(this, entry, failure));

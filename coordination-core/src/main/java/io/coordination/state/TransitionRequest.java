@@ -1,6 +1,8 @@
 package io.coordination.state;
 
 import io.coordination.time.TimeSource;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +18,7 @@ final class TransitionRequest<S, E> {
     private final @Nullable CompletableFuture<TransitionResult<S>> result;
 
     /** When its first guard or action began; -1 if none did. Without them it takes no time worth a look at the clock. */
-    long calledAt = -1;
+    private long calledAt = -1;
 
     /** Whether it can be tried again from another state: no action has run that may not be repeated. */
     boolean isRepeatable = true;
@@ -70,6 +72,21 @@ final class TransitionRequest<S, E> {
         return event != null
                 ? event.equals(transition.event())
                 : !transition.isInternal() && transition.to().equals(target);
+    }
+
+    /** Returns the entry for the history. The request has begun at {@code micros} on the wall clock. */
+    TransitionRecord<S> end(long number, TransitionResult<S> outcome, long micros, TimeSource time) {
+        record = new TransitionRecord<>(
+                number,
+                outcome.status(),
+                outcome.from(),
+                outcome.to(),
+                event == null ? null : String.valueOf(event),
+                outcome.version(),
+                Instant.ofEpochSecond(micros / 1_000_000, micros % 1_000_000 * 1_000),
+                calledAt < 0 ? Duration.ZERO : Duration.ofNanos(time.nanos() - calledAt),
+                outcome.cause() == null ? null : String.valueOf(outcome.cause()));
+        return record;
     }
 
     void complete(TransitionResult<S> value) {
