@@ -27,13 +27,7 @@ final class CommonConfiguration {
 
     @Bean
     OwnProcess coordinationOwnProcess(CoordinationProperties properties, TimeSource time, Environment environment) {
-        // A data directory belongs to one name
-        boolean isFree =
-                properties.nodeId() == null && properties.peers().dataDirectory() == null && properties.discovers();
-        NodeName name = isFree
-                ? NodeName.claim(properties.effectiveNodeId(), properties.discoveredCluster(environment))
-                : new NodeName(properties.effectiveNodeId(), null);
-        return OwnProcess.begin(name, properties.peers().dataDirectory(), time);
+        return OwnProcess.begin(properties, environment, time);
     }
 
     @Bean

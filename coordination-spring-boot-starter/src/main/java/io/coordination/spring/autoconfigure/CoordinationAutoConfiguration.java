@@ -77,13 +77,12 @@ public final class CoordinationAutoConfiguration {
             ObjectProvider<LeaseStore> stores,
             OwnProcess own,
             Environment environment) {
-        String id = own.id().nodeId();
+        String id = own.nodeId();
         LeaseStore store = theOnly(stores);
         if (store instanceof LocalLeaseStore) {
             return new CoordinationNode(id, "local", "this JVM");
         } else if (store instanceof PeerLeaseStore) {
-            return new CoordinationNode(
-                    id, "peers", "cluster " + properties.peers().effectiveCluster(environment));
+            return new CoordinationNode(id, "peers", "cluster " + own.cluster());
         } else if (store instanceof ThreadedLeaseStore && properties.effectiveStore() == Store.JDBC) {
             return new CoordinationNode(id, "jdbc", "table " + properties.jdbc().lockTable());
         } else if (store instanceof ThreadedLeaseStore && properties.effectiveStore() == Store.REDIS) {

@@ -57,7 +57,6 @@ public final class CoordinationDiscoveryAutoConfiguration {
             CoordinationProperties properties,
             OwnProcess own,
             ObjectProvider<SslBundles> bundles,
-            Environment environment,
             Registry registry,
             Mailbox mailbox) {
         Peers peers = properties.peers();
@@ -72,7 +71,7 @@ public final class CoordinationDiscoveryAutoConfiguration {
                                 Objects.requireNonNull(channel.get()).refused(cause, reason, remote));
         Discovery discovery = new Discovery(
                 own.id(),
-                properties.discoveredCluster(environment),
+                own.cluster(),
                 registry,
                 mailbox,
                 new DirectLinks(transport, peers.advertise()),
@@ -117,9 +116,8 @@ public final class CoordinationDiscoveryAutoConfiguration {
     }
 
     @Bean
-    PeerStatus coordinationPeerStatus(
-            CoordinationProperties properties, OwnProcess own, Discovery discovery, Environment environment) {
-        return new PeerStatus(own.id().nodeId(), properties.discoveredCluster(environment), discovery);
+    PeerStatus coordinationPeerStatus(OwnProcess own, Discovery discovery) {
+        return new PeerStatus(own.nodeId(), own.cluster(), discovery);
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -128,12 +126,12 @@ public final class CoordinationDiscoveryAutoConfiguration {
         @Bean
         @DependsOn("coordinationJdbcLeaseStore")
         JdbcRegistry coordinationRegistry(
-                CoordinationProperties properties, ListableBeanFactory beans, Environment environment) {
+                OwnProcess own, CoordinationProperties properties, ListableBeanFactory beans, Environment environment) {
             Jdbc jdbc = properties.jdbc();
             return new JdbcRegistry(
                     new DataSources(jdbc, beans).named(),
                     new LockTable(jdbc.lockTable(), jdbc.effectiveApplication(environment)),
-                    properties.discoveredCluster(environment),
+                    own.cluster(),
                     JdbcLocksAutoConfiguration.PATIENCE);
         }
 
@@ -156,11 +154,11 @@ public final class CoordinationDiscoveryAutoConfiguration {
     static class InRedis {
         @Bean
         RedisRegistry coordinationRegistry(
-                CoordinationProperties properties, ListableBeanFactory beans, Environment environment) {
+                OwnProcess own, CoordinationProperties properties, ListableBeanFactory beans, Environment environment) {
             return new RedisRegistry(
                     RedisLocksAutoConfiguration.connections(properties, beans),
                     properties.redis().effectivePrefix(environment),
-                    properties.discoveredCluster(environment));
+                    own.cluster());
         }
 
         @Bean

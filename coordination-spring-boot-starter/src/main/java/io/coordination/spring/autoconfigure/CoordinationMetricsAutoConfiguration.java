@@ -80,10 +80,10 @@ public final class CoordinationMetricsAutoConfiguration {
 
     /** Binds all meters when all other beans are there: the registry and its filters depend on many of them. */
     @Bean
-    SmartInitializingSingleton coordinationMetersBinding(CoordinationProperties properties, BeanFactory beans) {
+    SmartInitializingSingleton coordinationMetersBinding(CoordinationProperties properties, OwnProcess own, BeanFactory beans) {
         return () -> {
             MeterRegistry registry = beans.getBean(MeterRegistry.class);
-            bindLinksAndLocks(registry, otherMembers(properties), beans);
+            bindLinksAndLocks(registry, otherMembers(properties, own), beans);
             bindOperationsAndStates(registry, beans);
             // By name, as its class needs optional libraries
             if (beans.containsBean(CoordinationWebSocketAutoConfiguration.BROKER)) {
@@ -93,7 +93,7 @@ public final class CoordinationMetricsAutoConfiguration {
                     BrokerMeters.bind(broker, registry);
                 }
             }
-            bindMessagesAndElections(registry, otherMembers(properties), beans);
+            bindMessagesAndElections(registry, otherMembers(properties, own), beans);
         };
     }
 
@@ -134,9 +134,9 @@ public final class CoordinationMetricsAutoConfiguration {
     }
 
     /** The other instances that are listed. Workers come and go, and have no meters of their own. */
-    private static List<String> otherMembers(CoordinationProperties properties) {
+    private static List<String> otherMembers(CoordinationProperties properties, OwnProcess own) {
         return properties.peers().members().keySet().stream()
-                .filter(node -> !node.equals(properties.effectiveNodeId()))
+                .filter(node -> !node.equals(own.nodeId()))
                 .sorted()
                 .toList();
     }

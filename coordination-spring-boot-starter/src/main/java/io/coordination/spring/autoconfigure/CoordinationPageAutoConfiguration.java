@@ -42,7 +42,6 @@ public final class CoordinationPageAutoConfiguration {
             ApplicationContext context,
             ObjectProvider<Channel> channel,
             Timeline timeline) {
-        return new CoordinationPageEndpoint(
-                own.id().nodeId(), properties.page(), context, channel.getIfUnique(), timeline);
+        return new CoordinationPageEndpoint(own.nodeId(), properties.page(), context, channel.getIfUnique(), timeline);
     }
 }

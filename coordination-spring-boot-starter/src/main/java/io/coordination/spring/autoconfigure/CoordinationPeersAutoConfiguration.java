@@ -44,7 +44,6 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.StringUtils;
 
@@ -70,13 +69,12 @@ public final class CoordinationPeersAutoConfiguration {
             OwnProcess own,
             PeerGroup group,
             ObjectProvider<Transport> transports,
-            ObjectProvider<SslBundles> bundles,
-            Environment environment) {
+            ObjectProvider<SslBundles> bundles) {
         Peers peers = properties.peers();
         Map<String, URI> members = members(peers);
         AtomicReference<@Nullable PeerChannel> refusing = new AtomicReference<>();
         Transport transport = transports.getIfAvailable(() ->
-                transport(peers, port(peers, members.get(own.id().nodeId())), bundles, (cause, reason, remote) -> {
+                transport(peers, port(peers, members.get(own.nodeId())), bundles, (cause, reason, remote) -> {
                     PeerChannel made = refusing.get();
                     if (made != null) {
                         made.refused(cause, reason, remote);
@@ -84,7 +82,7 @@ public final class CoordinationPeersAutoConfiguration {
                 }));
         PeerChannelBuilder builder = new PeerChannelBuilder(own.id(), transport, own.time(), own.scheduler())
                 .members(members)
-                .cluster(peers.effectiveCluster(environment))
+                .cluster(own.cluster())
                 .group(Long.toHexString(group.fingerprint()))
                 .maxClockDifference(peers.maxClockDifference());
         if (StringUtils.hasText(peers.secret())) {
@@ -92,7 +90,7 @@ public final class CoordinationPeersAutoConfiguration {
         }
         PeerChannel channel = builder.build();
         refusing.set(channel);
-        UnencryptedLinks.warn(members, own.id().nodeId());
+        UnencryptedLinks.warn(members, own.nodeId());
         return channel;
     }
 
@@ -145,15 +143,13 @@ public final class CoordinationPeersAutoConfiguration {
 
     @Bean
     PeerStatus coordinationPeerStatus(
-            CoordinationProperties properties,
             OwnProcess own,
             PeerGroup group,
             Channel channel,
-            ObjectProvider<PeerLeaseStore> store,
-            Environment environment) {
+            ObjectProvider<PeerLeaseStore> store) {
         return new PeerStatus(
-                own.id().nodeId(),
-                properties.peers().effectiveCluster(environment),
+                own.nodeId(),
+                own.cluster(),
                 group,
                 channel,
                 store.getIfAvailable(),

@@ -18,7 +18,6 @@ import org.springframework.boot.context.properties.NestedConfigurationProperty;
 import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.core.env.Environment;
-import org.springframework.util.StringUtils;
 import org.springframework.validation.Errors;
 import org.springframework.validation.Validator;
 
@@ -83,7 +82,7 @@ public record CoordinationProperties(
                 PageSettings.DEFAULTS);
     }
 
-    /** Of one component: Spring looks for beans by their hash while it starts, and that of a large record takes long to link. */
+    /** Hashes one component only: Spring looks for beans by their hash while it starts, and that of a large record takes long to link. */
     @Override
     public int hashCode() {
         return Objects.hashCode(nodeId);
@@ -126,19 +125,9 @@ public record CoordinationProperties(
         return peers.enabled() && peers.members().isEmpty() && (store == Store.JDBC || store == Store.REDIS);
     }
 
-    /** The name of the instances that find each other. By default these are all that share their locks. */
-    String discoveredCluster(Environment environment) {
-        if (StringUtils.hasText(peers.cluster())) {
-            return peers.cluster();
-        }
-        String shared = store == Store.REDIS ? redis.prefix() : jdbc.application();
-        String name = shared != null ? shared : peers.effectiveCluster(environment);
-        return StringUtils.hasText(name) ? name : "default";
-    }
-
-    /** The name of this instance: as given, or that of the machine. */
+    /** As given, or the host name. Only for checks before there is an {@code OwnProcess}, which has the real one. */
     String effectiveNodeId() {
-        return nodeId != null ? nodeId : HostName.ofThisMachine(System.getenv());
+        return nodeId != null ? nodeId : NodeName.ofThisMachine(System.getenv());
     }
 
     /**
@@ -221,14 +210,7 @@ public record CoordinationProperties(
                     true);
         }
 
-        /** As given, or the name of the application. */
-        String effectiveCluster(Environment environment) {
-            return StringUtils.hasText(cluster)
-                    ? cluster
-                    : environment.getProperty("spring.application.name", "default");
-        }
-
-        /** Nothing of the secret. */
+        /** Leaves out the secret. */
         @Override
         public String toString() {
             return "Peers" + members;

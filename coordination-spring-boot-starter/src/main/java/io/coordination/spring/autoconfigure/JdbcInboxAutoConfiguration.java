@@ -54,7 +54,7 @@ public final class JdbcInboxAutoConfiguration {
         return new JdbcInbox(
                 new DataSources(jdbc, beans).ofTransactions(Table.INBOX),
                 transactions,
-                own.id().nodeId(),
+                own.nodeId(),
                 new InboxTable(jdbc.inboxTable()));
     }
 }

@@ -1,6 +1,8 @@
 package io.coordination.spring.autoconfigure;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
@@ -8,14 +10,16 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.util.StringUtils;
 
 /**
- * The default node id of one of several copies on a machine: the host name, then the same with ".2", ".3". A copy holds its number as a
+ * The node id. By default it is the host name; further copies on a machine add ".2", ".3". A copy holds its number as a
  * lock on a temporary file. So a restarted copy gets its name back at once, also after it was killed.
  *
  * @param lock null if it holds no number
@@ -26,6 +30,21 @@ record NodeName(String name, @Nullable FileLock lock) implements AutoCloseable {
 
     /** Never closed: closing any channel of a file releases all locks of this process on it. */
     private static final Map<Path, FileChannel> FILES = new HashMap<>();
+
+    /** The environment first: containers have the name there, and the resolver may wait for a DNS server. */
+    static String ofThisMachine(Map<String, String> environment) {
+        for (String variable : List.of("HOSTNAME", "COMPUTERNAME")) {
+            String name = environment.get(variable);
+            if (StringUtils.hasText(name)) {
+                return name;
+            }
+        }
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException nameWithoutAddress) {
+            return "localhost";
+        }
+    }
 
     static NodeName claim(String host, String application) {
         String scope = Integer.toHexString(Objects.hash(host, application, System.getProperty("user.name")));

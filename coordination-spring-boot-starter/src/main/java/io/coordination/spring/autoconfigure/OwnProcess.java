@@ -4,22 +4,26 @@ import io.coordination.ProcessId;
 import io.coordination.peer.DataDirectory;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.Workers;
+import io.coordination.spring.autoconfigure.CoordinationProperties.Store;
 import io.coordination.time.HybridClock;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * This process, as its links, its vote and its lock manager share it.
+ * This instance: the one value from which all parts take its node id, process, cluster, clocks and timer.
  *
+ * @param cluster only instances of the same cluster link
  * @param clock for tickets and fencing tokens
  * @param directory null if none is configured
  */
 record OwnProcess(
         ProcessId id,
+        String cluster,
         TimeSource time,
         HybridClock clock,
         Scheduler scheduler,
@@ -27,17 +31,41 @@ record OwnProcess(
         NodeName name)
         implements AutoCloseable {
 
-    static OwnProcess begin(NodeName name, @Nullable String dataDirectory, TimeSource time) {
-        String node = name.name();
+    static OwnProcess begin(CoordinationProperties properties, Environment environment, TimeSource time) {
+        String cluster = cluster(properties, environment);
+        String path = properties.peers().dataDirectory();
+        // A data directory belongs to one name
+        NodeName name = properties.nodeId() == null && path == null && properties.discovers()
+                ? NodeName.claim(properties.effectiveNodeId(), cluster)
+                : new NodeName(properties.effectiveNodeId(), null);
+        DataDirectory directory = StringUtils.hasText(path)
+                ? new DataDirectory(Path.of(path), name.name(), Workers.onDemand("coordination-data"))
+                : null;
         long wallMillis = time.now().micros() / 1_000;
-        DataDirectory directory = null;
-        long incarnation = wallMillis;
-        if (StringUtils.hasText(dataDirectory)) {
-            directory = new DataDirectory(Path.of(dataDirectory), node, Workers.onDemand("coordination-data"));
-            incarnation = directory.nextIncarnation(wallMillis);
+        ProcessId id =
+                new ProcessId(name.name(), directory == null ? wallMillis : directory.nextIncarnation(wallMillis));
+        return new OwnProcess(id, cluster, time, new HybridClock(), new SystemScheduler(time), directory, name);
+    }
+
+    /** By default, listed instances take the name of the application, and discovered ones the name under which they share their locks. */
+    private static String cluster(CoordinationProperties properties, Environment environment) {
+        String given = properties.peers().cluster();
+        if (StringUtils.hasText(given)) {
+            return given;
         }
-        return new OwnProcess(
-                new ProcessId(node, incarnation), time, new HybridClock(), new SystemScheduler(time), directory, name);
+        String application = environment.getProperty("spring.application.name", "default");
+        if (!properties.discovers()) {
+            return application;
+        }
+        String shared = properties.store() == Store.REDIS
+                ? properties.redis().prefix()
+                : properties.jdbc().application();
+        String name = shared != null ? shared : application;
+        return StringUtils.hasText(name) ? name : "default";
+    }
+
+    String nodeId() {
+        return id.nodeId();
     }
 
     @Override

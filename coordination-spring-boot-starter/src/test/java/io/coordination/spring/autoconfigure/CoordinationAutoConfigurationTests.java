@@ -184,7 +184,7 @@ class CoordinationAutoConfigurationTests {
     void withoutANodeIdTheMachineNamesTheNode() {
         context.run(
                 started -> assertThat(started.getBean(CoordinationNode.class).id())
-                        .isEqualTo(HostName.ofThisMachine(System.getenv())));
+                        .isEqualTo(NodeName.ofThisMachine(System.getenv())));
     }
 
     @Test

@@ -5,17 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class HostNameTests {
+class NodeNameTests {
 
     @Test
     void theEnvironmentGoesBeforeTheResolver() {
-        assertThat(HostName.ofThisMachine(Map.of("HOSTNAME", "pod-7"))).isEqualTo("pod-7");
-        assertThat(HostName.ofThisMachine(Map.of("HOSTNAME", " ", "COMPUTERNAME", "DESK")))
+        assertThat(NodeName.ofThisMachine(Map.of("HOSTNAME", "pod-7"))).isEqualTo("pod-7");
+        assertThat(NodeName.ofThisMachine(Map.of("HOSTNAME", " ", "COMPUTERNAME", "DESK")))
                 .isEqualTo("DESK");
     }
 
     @Test
     void withoutItTheResolverIsAsked() {
-        assertThat(HostName.ofThisMachine(Map.of())).isNotBlank();
+        assertThat(NodeName.ofThisMachine(Map.of())).isNotBlank();
     }
 }
