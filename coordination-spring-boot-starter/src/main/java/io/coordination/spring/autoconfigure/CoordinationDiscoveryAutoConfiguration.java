@@ -1,12 +1,10 @@
 package io.coordination.spring.autoconfigure;
 
-import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.channel.Channel;
 import io.coordination.channel.PeerChannel;
 import io.coordination.discovery.Discovery;
 import io.coordination.discovery.Mailbox;
 import io.coordination.discovery.Registry;
-import io.coordination.election.InstanceCoordinator;
 import io.coordination.jdbc.JdbcRegistry;
 import io.coordination.jdbc.LockTable;
 import io.coordination.jdbc.MailboxTable;
@@ -15,15 +13,12 @@ import io.coordination.redis.RedisMailbox;
 import io.coordination.redis.RedisRegistry;
 import io.coordination.runtime.Workers;
 import io.coordination.spring.actuate.PeerStatus;
-import io.coordination.spring.autoconfigure.CoordinationProperties.Jdbc;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Peers;
 import io.coordination.stomp.DirectLinks;
 import io.coordination.stomp.StompTransport;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -34,7 +29,6 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
-import org.springframework.core.env.Environment;
 
 /** Links between instances that are not listed, and find each other in the database or the Redis of their locks. */
 @AutoConfiguration(
@@ -61,14 +55,7 @@ public final class CoordinationDiscoveryAutoConfiguration {
             Mailbox mailbox) {
         Peers peers = properties.peers();
         AtomicReference<PeerChannel> channel = new AtomicReference<>();
-        StompTransport transport = !peers.direct()
-                ? null
-                : CoordinationPeersAutoConfiguration.transport(
-                        peers,
-                        Objects.requireNonNullElse(peers.port(), 0),
-                        bundles,
-                        (cause, reason, remote) ->
-                                Objects.requireNonNull(channel.get()).refused(cause, reason, remote));
+        StompTransport transport = peers.direct() ? Links.transport(peers, 0, bundles, channel) : null;
         Discovery discovery = new Discovery(
                 own.id(),
                 own.cluster(),
@@ -91,18 +78,8 @@ public final class CoordinationDiscoveryAutoConfiguration {
     }
 
     @Bean
-    CoordinationLifecycle coordinationDiscoveryLifecycle(
-            Discovery discovery,
-            ObjectProvider<CrossInstanceSynchronizer> synchronizers,
-            ObjectProvider<InstanceCoordinator> coordinators,
-            ApplicationContext context) {
-        return new CoordinationLifecycle(Phases.PEERS, context)
-                .onFirstStart(() -> {
-                    // Beans that receive messages are created before the links open
-                    synchronizers.forEach(Objects::requireNonNull);
-                    coordinators.forEach(Objects::requireNonNull);
-                    discovery.channel().start();
-                })
+    CoordinationLifecycle coordinationDiscoveryLifecycle(Discovery discovery, ApplicationContext context) {
+        return Links.lifecycle(context, discovery.channel()::start)
                 .onEveryStart(() -> inTime(discovery.register()).join())
                 .onPause(() -> inTime(discovery.unregister()))
                 .onClose(() -> {
@@ -125,48 +102,34 @@ public final class CoordinationDiscoveryAutoConfiguration {
     static class InDatabase {
         @Bean
         @DependsOn("coordinationJdbcLeaseStore")
-        JdbcRegistry coordinationRegistry(
-                OwnProcess own, CoordinationProperties properties, ListableBeanFactory beans, Environment environment) {
-            Jdbc jdbc = properties.jdbc();
-            return new JdbcRegistry(
-                    new DataSources(jdbc, beans).named(),
-                    new LockTable(jdbc.lockTable(), jdbc.effectiveApplication(environment)),
-                    own.cluster(),
-                    JdbcLocksAutoConfiguration.PATIENCE);
+        JdbcRegistry coordinationRegistry(DataSources databases, OwnProcess own) {
+            LockTable table = new LockTable(databases.jdbc.lockTable(), databases.application);
+            return new JdbcRegistry(databases.named(), table, own.cluster(), DataSources.PATIENCE);
         }
 
         @Bean
         @DependsOn("coordinationJdbcLeaseStore")
-        Mailbox coordinationMailbox(CoordinationProperties properties, ListableBeanFactory beans, JdbcWakeUps wakeUps) {
+        Mailbox coordinationMailbox(DataSources databases, JdbcWakeUps wakeUps) {
             if (wakeUps.postgres() != null) {
                 return wakeUps.postgres().mailbox();
             }
-            Jdbc jdbc = properties.jdbc();
-            return new TableMailbox(
-                    new DataSources(jdbc, beans).ofMailbox(),
-                    new MailboxTable(jdbc.mailboxTable()),
-                    JdbcLocksAutoConfiguration.PATIENCE);
+            MailboxTable table = new MailboxTable(databases.jdbc.mailboxTable());
+            return new TableMailbox(databases.ofMailbox(), table, DataSources.PATIENCE);
         }
     }
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnProperty(name = "coordination.store", havingValue = "redis")
     static class InRedis {
+
         @Bean
-        RedisRegistry coordinationRegistry(
-                OwnProcess own, CoordinationProperties properties, ListableBeanFactory beans, Environment environment) {
-            return new RedisRegistry(
-                    RedisLocksAutoConfiguration.connections(properties, beans),
-                    properties.redis().effectivePrefix(environment),
-                    own.cluster());
+        RedisRegistry coordinationRegistry(RedisConnections redis, OwnProcess own) {
+            return new RedisRegistry(redis.factory(), redis.prefix, own.cluster());
         }
 
         @Bean
-        RedisMailbox coordinationMailbox(
-                CoordinationProperties properties, ListableBeanFactory beans, Environment environment) {
-            return new RedisMailbox(
-                    RedisLocksAutoConfiguration.connections(properties, beans),
-                    properties.redis().effectivePrefix(environment));
+        RedisMailbox coordinationMailbox(RedisConnections redis) {
+            return new RedisMailbox(redis.factory(), redis.prefix);
         }
     }
 }

@@ -1,13 +1,10 @@
 package io.coordination.spring.autoconfigure;
 
-import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.channel.Channel;
-import io.coordination.channel.LinkException;
 import io.coordination.channel.PeerChannel;
 import io.coordination.channel.PeerChannelBuilder;
 import io.coordination.channel.Secret;
 import io.coordination.channel.Transport;
-import io.coordination.election.InstanceCoordinator;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LeaseStore;
 import io.coordination.peer.PeerGroup;
@@ -15,16 +12,11 @@ import io.coordination.peer.PeerLeaseStore;
 import io.coordination.peer.PeerLeaseStoreBuilder;
 import io.coordination.spring.actuate.PeerStatus;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Peers;
-import io.coordination.stomp.StompTransport;
-import java.net.InetAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
@@ -71,15 +63,12 @@ public final class CoordinationPeersAutoConfiguration {
             ObjectProvider<Transport> transports,
             ObjectProvider<SslBundles> bundles) {
         Peers peers = properties.peers();
-        Map<String, URI> members = members(peers);
-        AtomicReference<@Nullable PeerChannel> refusing = new AtomicReference<>();
-        Transport transport = transports.getIfAvailable(() ->
-                transport(peers, port(peers, members.get(own.nodeId())), bundles, (cause, reason, remote) -> {
-                    PeerChannel made = refusing.get();
-                    if (made != null) {
-                        made.refused(cause, reason, remote);
-                    }
-                }));
+        Map<String, URI> members = new TreeMap<>();
+        peers.members().forEach((node, address) -> members.put(node, URI.create(address.trim())));
+        URI listed = members.get(own.nodeId());
+        AtomicReference<PeerChannel> built = new AtomicReference<>();
+        Transport transport = transports.getIfAvailable(
+                () -> Links.transport(peers, listed == null ? 0 : listed.getPort(), bundles, built));
         PeerChannelBuilder builder = new PeerChannelBuilder(own.id(), transport, own.time(), own.scheduler())
                 .members(members)
                 .cluster(own.cluster())
@@ -89,8 +78,8 @@ public final class CoordinationPeersAutoConfiguration {
             builder.secret(Secret.of(peers.secret()));
         }
         PeerChannel channel = builder.build();
-        refusing.set(channel);
-        UnencryptedLinks.warn(members, own.nodeId());
+        built.set(channel);
+        Links.warnIfUnencrypted(members, own.nodeId());
         return channel;
     }
 
@@ -111,18 +100,11 @@ public final class CoordinationPeersAutoConfiguration {
         return builder.build();
     }
 
-    /** Opens the links before the application can take a lock. They are closed with their bean, after all locks are released. */
+    /** The links are closed with their bean, after all locks are released. */
     @Bean
     CoordinationLifecycle coordinationPeerLifecycle(
-            ObjectProvider<PeerChannel> channel,
-            ObjectProvider<PeerLeaseStore> store,
-            ObjectProvider<CrossInstanceSynchronizer> synchronizers,
-            ObjectProvider<InstanceCoordinator> coordinators,
-            ApplicationContext context) {
-        return new CoordinationLifecycle(Phases.PEERS, context).onFirstStart(() -> {
-            // Beans that receive messages are created before the links open
-            synchronizers.forEach(Objects::requireNonNull);
-            coordinators.forEach(Objects::requireNonNull);
+            ObjectProvider<PeerChannel> channel, ObjectProvider<PeerLeaseStore> store, ApplicationContext context) {
+        return Links.lifecycle(context, () -> {
             PeerLeaseStore arbiter = store.getIfAvailable();
             channel.ifAvailable(PeerChannel::start);
             if (arbiter != null) {
@@ -160,46 +142,6 @@ public final class CoordinationPeersAutoConfiguration {
     @Lazy(false)
     Channel.Subscription coordinationMemberEvents(Channel channel, ApplicationEvents events) {
         return channel.watch(events::memberChanged);
-    }
-
-    private static Map<String, URI> members(Peers peers) {
-        Map<String, URI> members = new TreeMap<>();
-        peers.members().forEach((node, address) -> members.put(node, URI.create(address.trim())));
-        return members;
-    }
-
-    private static int port(Peers peers, @Nullable URI own) {
-        if (peers.port() != null) {
-            return peers.port();
-        }
-        return own == null ? 0 : own.getPort();
-    }
-
-    private static @Nullable InetAddress address(Peers peers) {
-        if (!StringUtils.hasText(peers.address())) {
-            return null;
-        }
-        try {
-            return InetAddress.getByName(peers.address());
-        } catch (UnknownHostException e) {
-            throw new LinkException(
-                    "coordination.peers.address is \"" + peers.address()
-                            + "\", which is no address of this machine. Set it to one, or leave it out.",
-                    e);
-        }
-    }
-
-    static StompTransport transport(
-            Peers peers, int port, ObjectProvider<SslBundles> bundles, StompTransport.Refusals refusals) {
-        String name = peers.ssl().bundle();
-        if (!StringUtils.hasText(name)) {
-            return new StompTransport(new StompTransport.Settings(port, address(peers), null), refusals);
-        }
-        SslBundles all = bundles.getObject();
-        StompTransport transport =
-                new StompTransport(new StompTransport.Settings(port, address(peers), all.getBundle(name)), refusals);
-        all.addBundleUpdateHandler(name, transport::renew);
-        return transport;
     }
 
     /** Whether other instances are listed in {@code coordination.peers.members}. */

@@ -348,11 +348,6 @@ public record CoordinationProperties(
                     OutboxTable.DEFAULT_NAME,
                     MailboxTable.DEFAULT_NAME);
         }
-
-        /** As given, or that of Spring Boot. */
-        String effectiveApplication(Environment environment) {
-            return application != null ? application : environment.getProperty("spring.application.name", "");
-        }
     }
 
     /**

@@ -1,9 +1,12 @@
 package io.coordination.spring.autoconfigure;
 
+import io.coordination.jdbc.JdbcStateStore;
+import io.coordination.jdbc.StateTable;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Jdbc;
 import io.coordination.spring.autoconfigure.TableInitializer.Table;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -15,6 +18,7 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.jdbc.DatabaseDriver;
+import org.springframework.core.env.Environment;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
@@ -26,10 +30,27 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
  * Chooses the databases for the tables of coordination. {@code coordination.jdbc.data-source} may name one for locks. Then the application still has its data, and its
  * transactions, in its own.
  */
-record DataSources(Jdbc jdbc, ListableBeanFactory beans) {
+final class DataSources {
+
+    /** How long the database may take to answer. */
+    static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private static final String PROPERTY = "coordination.jdbc.data-source";
     private static final Logger log = LoggerFactory.getLogger(DataSources.class);
+
+    final Jdbc jdbc;
+
+    /** The owner of the rows in tables that several applications use. */
+    final String application;
+
+    private final ListableBeanFactory beans;
+
+    DataSources(CoordinationProperties properties, Environment environment, ListableBeanFactory beans) {
+        this.jdbc = properties.jdbc();
+        this.application = Objects.requireNonNullElseGet(
+                jdbc.application(), () -> environment.getProperty("spring.application.name", ""));
+        this.beans = beans;
+    }
 
     /** The one that the property names, or the only one. */
     DataSource named() {
@@ -80,6 +101,10 @@ record DataSources(Jdbc jdbc, ListableBeanFactory beans) {
                 .filter(this::hasStates)
                 .findFirst()
                 .orElse(null);
+    }
+
+    JdbcStateStore stateStore(DataSource dataSource) {
+        return new JdbcStateStore(dataSource, new StateTable(jdbc.stateTable(), application));
     }
 
     /** The named one. The table is created where it is missing. */

@@ -3,10 +3,8 @@ package io.coordination.spring.autoconfigure;
 import io.coordination.jdbc.EndedTransactions;
 import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.JdbcFencingGuard;
-import io.coordination.spring.autoconfigure.CoordinationProperties.Jdbc;
 import io.coordination.spring.autoconfigure.TableInitializer.Table;
 import javax.sql.DataSource;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -17,8 +15,8 @@ import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Role;
-import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -32,6 +30,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
     DataSourceScriptDatabaseInitializer.class
 })
 @EnableConfigurationProperties(CoordinationProperties.class)
+@Import(DataSources.class)
 public final class JdbcFencingAutoConfiguration {
 
     /** Adds {@link EndedTransactions} to every transaction manager. Spring Boot adds listeners only to its own transaction managers. */
@@ -57,19 +56,16 @@ public final class JdbcFencingAutoConfiguration {
     @Bean
     @Conditional(OneDataSource.class)
     @ConditionalOnMissingBean(name = "coordinationFenceTableInitializer")
-    TableInitializer coordinationFenceTableInitializer(CoordinationProperties properties, ListableBeanFactory beans) {
-        return new TableInitializer(Table.FENCE, properties.jdbc(), new DataSources(properties.jdbc(), beans).named());
+    TableInitializer coordinationFenceTableInitializer(DataSources databases) {
+        return new TableInitializer(Table.FENCE, databases.jdbc, databases.named());
     }
 
     @Bean
     @Conditional(OneDataSource.class)
     @ConditionalOnMissingBean
     @DependsOnDatabaseInitialization
-    JdbcFencingGuard coordinationJdbcFencingGuard(
-            CoordinationProperties properties, ListableBeanFactory beans, Environment environment) {
-        Jdbc jdbc = properties.jdbc();
-        return new JdbcFencingGuard(
-                new DataSources(jdbc, beans).ofTransactions(Table.FENCE),
-                new FenceTable(jdbc.fenceTable(), jdbc.effectiveApplication(environment)));
+    JdbcFencingGuard coordinationJdbcFencingGuard(DataSources databases) {
+        FenceTable table = new FenceTable(databases.jdbc.fenceTable(), databases.application);
+        return new JdbcFencingGuard(databases.ofTransactions(Table.FENCE), table);
     }
 }

@@ -3,10 +3,8 @@ package io.coordination.spring.autoconfigure;
 import io.coordination.causal.Inbox;
 import io.coordination.jdbc.InboxTable;
 import io.coordination.jdbc.JdbcInbox;
-import io.coordination.spring.autoconfigure.CoordinationProperties.Jdbc;
 import io.coordination.spring.autoconfigure.TableInitializer.Table;
 import javax.sql.DataSource;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -34,27 +32,19 @@ import org.springframework.transaction.PlatformTransactionManager;
 @Conditional(OneDataSource.class)
 @ConditionalOnSingleCandidate(PlatformTransactionManager.class)
 @ConditionalOnMissingBean(Inbox.class)
-@Import(CommonConfiguration.class)
+@Import({CommonConfiguration.class, DataSources.class})
 public final class JdbcInboxAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(name = "coordinationInboxTableInitializer")
-    TableInitializer coordinationInboxTableInitializer(CoordinationProperties properties, ListableBeanFactory beans) {
-        return new TableInitializer(Table.INBOX, properties.jdbc(), new DataSources(properties.jdbc(), beans).named());
+    TableInitializer coordinationInboxTableInitializer(DataSources databases) {
+        return new TableInitializer(Table.INBOX, databases.jdbc, databases.named());
     }
 
     @Bean
     @DependsOnDatabaseInitialization
-    JdbcInbox coordinationJdbcInbox(
-            CoordinationProperties properties,
-            ListableBeanFactory beans,
-            PlatformTransactionManager transactions,
-            OwnProcess own) {
-        Jdbc jdbc = properties.jdbc();
-        return new JdbcInbox(
-                new DataSources(jdbc, beans).ofTransactions(Table.INBOX),
-                transactions,
-                own.nodeId(),
-                new InboxTable(jdbc.inboxTable()));
+    JdbcInbox coordinationJdbcInbox(DataSources databases, PlatformTransactionManager transactions, OwnProcess own) {
+        InboxTable table = new InboxTable(databases.jdbc.inboxTable());
+        return new JdbcInbox(databases.ofTransactions(Table.INBOX), transactions, own.nodeId(), table);
     }
 }

@@ -8,10 +8,8 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LeaseStore;
 import io.coordination.lock.PolledLeaseStore;
 import io.coordination.lock.ThreadedLeaseStore;
-import io.coordination.spring.autoconfigure.CoordinationProperties.Jdbc;
 import io.coordination.spring.autoconfigure.TableInitializer.Table;
 import java.sql.SQLException;
-import java.time.Duration;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +27,6 @@ import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitializat
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Locks in a database, with {@code coordination.store=jdbc}. */
@@ -41,45 +38,35 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @ConditionalOnClass({DataSource.class, JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class})
 @ConditionalOnBean(DataSource.class)
 @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class})
-@Import(CommonConfiguration.class)
+@Import({CommonConfiguration.class, DataSources.class})
 public final class JdbcLocksAutoConfiguration {
 
     private static final Logger log = LoggerFactory.getLogger(JdbcLocksAutoConfiguration.class);
 
-    /** How long the database may take to answer. */
-    static final Duration PATIENCE = Duration.ofSeconds(5);
-
     @Bean
     @ConditionalOnMissingBean(name = "coordinationLockTableInitializer")
-    TableInitializer coordinationLockTableInitializer(CoordinationProperties properties, ListableBeanFactory beans) {
-        return new TableInitializer(Table.LOCK, properties.jdbc(), new DataSources(properties.jdbc(), beans).named());
+    TableInitializer coordinationLockTableInitializer(DataSources databases) {
+        return new TableInitializer(Table.LOCK, databases.jdbc, databases.named());
     }
 
     @Bean(destroyMethod = "close")
     JdbcWakeUps coordinationJdbcWakeUps(
-            CoordinationProperties properties,
-            ListableBeanFactory beans,
-            OwnProcess own,
-            ObjectProvider<Channel> channel) {
-        DataSources dataSources = new DataSources(properties.jdbc(), beans);
+            DataSources databases, ListableBeanFactory beans, OwnProcess own, ObjectProvider<Channel> channel) {
         // Discovered links are not enough: instances that share the locks need not be among them
         Channel links =
                 beans.getBeanNamesForType(Discovery.class, false, false).length > 0 ? null : channel.getIfAvailable();
-        return JdbcWakeUps.of(links, dataSources, PATIENCE, own.id());
+        return JdbcWakeUps.of(links, databases, own.id());
     }
 
     @Bean
     @DependsOnDatabaseInitialization
     JdbcLeaseStore coordinationJdbcLeaseStore(
-            CoordinationProperties properties,
-            ListableBeanFactory beans,
-            Environment environment,
+            DataSources databases,
             JdbcWakeUps wakeUps,
             @Qualifier("coordinationLockTableInitializer") ObjectProvider<TableInitializer> initializer) {
-        Jdbc jdbc = properties.jdbc();
-        DataSource dataSource = new DataSources(jdbc, beans).named();
-        LockTable table = new LockTable(jdbc.lockTable(), jdbc.effectiveApplication(environment));
-        JdbcLeaseStore store = new JdbcLeaseStore(dataSource, table, PATIENCE, wakeUps.shared());
+        DataSource dataSource = databases.named();
+        LockTable table = new LockTable(databases.jdbc.lockTable(), databases.application);
+        JdbcLeaseStore store = new JdbcLeaseStore(dataSource, table, DataSources.PATIENCE, wakeUps.shared());
         boolean isLate = initializer.stream().anyMatch(TableInitializer::isLate);
         try {
             store.check();
@@ -88,7 +75,7 @@ public final class JdbcLocksAutoConfiguration {
                 log.warn("No lock is granted yet: {}", missing.getMessage());
             } else {
                 throw new InvalidConfigurationPropertyValueException(
-                        "coordination.jdbc.lock-table", jdbc.lockTable(), String.valueOf(missing.getMessage()));
+                        "coordination.jdbc.lock-table", table.name(), String.valueOf(missing.getMessage()));
             }
         } catch (SQLException unavailable) {
             log.warn("The database does not answer, and no lock is granted until it does: {}", unavailable.toString());
@@ -105,7 +92,7 @@ public final class JdbcLocksAutoConfiguration {
 
     @Bean(destroyMethod = "close")
     ThreadedLeaseStore coordinationLeaseStore(PolledLeaseStore store, OwnProcess own) {
-        return new ThreadedLeaseStore(store, "coordination-jdbc", PATIENCE, own.time(), own.scheduler());
+        return new ThreadedLeaseStore(store, "coordination-jdbc", DataSources.PATIENCE, own.time(), own.scheduler());
     }
 
     /** Many applications lock things that never come up again. */

@@ -4,14 +4,12 @@ import io.coordination.causal.Outbox;
 import io.coordination.causal.Publishing;
 import io.coordination.jdbc.JdbcOutbox;
 import io.coordination.jdbc.OutboxTable;
-import io.coordination.spring.autoconfigure.CoordinationProperties.Jdbc;
 import io.coordination.spring.autoconfigure.MessageProperties.Topic;
 import io.coordination.spring.autoconfigure.TableInitializer.Table;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
@@ -28,7 +26,7 @@ import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitializat
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
-import org.springframework.core.env.Environment;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -39,31 +37,28 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @Conditional({JdbcOutboxAutoConfiguration.OnDurableTopic.class, OneDataSource.class})
 @ConditionalOnMissingBean(Outbox.class)
 @EnableConfigurationProperties(CoordinationProperties.class)
+@Import(DataSources.class)
 public final class JdbcOutboxAutoConfiguration {
 
     private static final Logger log = LoggerFactory.getLogger(JdbcOutboxAutoConfiguration.class);
 
     @Bean
-    TableInitializer coordinationOutboxTableInitializer(CoordinationProperties properties, ListableBeanFactory beans) {
-        return new TableInitializer(
-                Table.OUTBOX, properties.jdbc(), new DataSources(properties.jdbc(), beans).ofApplication());
+    TableInitializer coordinationOutboxTableInitializer(DataSources databases) {
+        return new TableInitializer(Table.OUTBOX, databases.jdbc, databases.ofApplication());
     }
 
     @Bean
     @DependsOnDatabaseInitialization
     JdbcOutbox coordinationOutbox(
-            @Qualifier("coordinationOutboxTableInitializer") TableInitializer table,
-            CoordinationProperties properties,
-            Environment environment) {
-        Jdbc jdbc = properties.jdbc();
-        JdbcOutbox outbox = new JdbcOutbox(
-                table.dataSource(), new OutboxTable(jdbc.outboxTable(), jdbc.effectiveApplication(environment)));
+            @Qualifier("coordinationOutboxTableInitializer") TableInitializer table, DataSources databases) {
+        String name = databases.jdbc.outboxTable();
+        JdbcOutbox outbox = new JdbcOutbox(table.dataSource(), new OutboxTable(name, databases.application));
         try {
             Map<?, ?> unused = outbox.owners();
         } catch (IllegalStateException missing) {
             if (!table.isLate()) {
                 throw new InvalidConfigurationPropertyValueException(
-                        "coordination.jdbc.outbox-table", jdbc.outboxTable(), String.valueOf(missing.getMessage()));
+                        "coordination.jdbc.outbox-table", name, String.valueOf(missing.getMessage()));
             }
         } catch (DataAccessException silent) {
             log.warn(

@@ -6,7 +6,6 @@ import io.coordination.jdbc.PostgresWakeUps;
 import io.coordination.lock.Resource;
 import io.coordination.lock.SharedWakeUps;
 import io.coordination.lock.WakeUps;
-import java.time.Duration;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +19,7 @@ import org.springframework.util.ClassUtils;
  */
 record JdbcWakeUps(SharedWakeUps shared, @Nullable PostgresWakeUps postgres) implements WakeUps, AutoCloseable {
 
-    static JdbcWakeUps of(@Nullable Channel channel, DataSources dataSources, Duration patience, ProcessId self) {
+    static JdbcWakeUps of(@Nullable Channel channel, DataSources dataSources, ProcessId self) {
         // Asked in any case: it refuses a DataSource that gives no connection at the start
         boolean mayBePostgres = dataSources.mayBePostgres();
         if (channel != null) {
@@ -29,7 +28,7 @@ record JdbcWakeUps(SharedWakeUps shared, @Nullable PostgresWakeUps postgres) imp
         if (mayBePostgres && ClassUtils.isPresent("org.postgresql.PGConnection", JdbcWakeUps.class.getClassLoader())) {
             DataSource dataSource = dataSources.named();
             PostgresWakeUps postgres =
-                    new PostgresWakeUps(dataSource, new UnpooledConnections(dataSource), self, patience);
+                    new PostgresWakeUps(dataSource, new UnpooledConnections(dataSource), self, DataSources.PATIENCE);
             return new JdbcWakeUps(postgres.wakeUps(), postgres);
         }
         return new JdbcWakeUps(SharedWakeUps.partial(self), null);

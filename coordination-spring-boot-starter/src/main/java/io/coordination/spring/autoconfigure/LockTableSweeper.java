@@ -2,12 +2,12 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.jdbc.JdbcLeaseStore;
 import io.coordination.runtime.Workers;
-import io.coordination.time.Scheduler;
+import io.coordination.time.Alarm;
+import io.coordination.time.TimeSource;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,27 +20,28 @@ final class LockTableSweeper implements AutoCloseable {
     private static final long HOUR = Duration.ofHours(1).toNanos();
 
     private final JdbcLeaseStore store;
-    private final OwnProcess own;
+    private final TimeSource time;
     private final Executor worker = Workers.onDemand("coordination-sweeper");
-    private volatile Scheduler.@Nullable Scheduled next;
+    private final Alarm alarm;
 
     LockTableSweeper(JdbcLeaseStore store, OwnProcess own) {
         this.store = store;
-        this.own = own;
+        this.time = own.time();
+        this.alarm = new Alarm(own.scheduler(), () -> {
+            worker.execute(this::sweep);
+            return Alarm.NEVER;
+        });
         scheduleNext();
     }
 
     @Override
     public void close() {
-        Scheduler.Scheduled scheduled = next;
-        if (scheduled != null) {
-            scheduled.cancel();
-        }
+        alarm.close();
     }
 
     private void scheduleNext() {
         long pause = HOUR / 2 + ThreadLocalRandom.current().nextLong(HOUR);
-        next = own.scheduler().at(own.time().now().nanos() + pause, () -> worker.execute(this::sweep));
+        alarm.ringNoLaterThan(time.nanos() + pause);
     }
 
     private void sweep() {

@@ -6,11 +6,9 @@ import io.coordination.lock.PolledLeaseStore;
 import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.redis.RedisLeaseStore;
 import io.coordination.redis.RedisWakeUps;
-import io.coordination.spring.autoconfigure.CoordinationProperties.Redis;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -19,7 +17,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
-import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 
@@ -32,7 +29,7 @@ import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 @ConditionalOnClass(RedisConnectionFactory.class)
 @ConditionalOnBean(RedisConnectionFactory.class)
 @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class})
-@Import(CommonConfiguration.class)
+@Import({CommonConfiguration.class, RedisConnections.class})
 public final class RedisLocksAutoConfiguration {
 
     private static final Logger log = LoggerFactory.getLogger(RedisLocksAutoConfiguration.class);
@@ -41,24 +38,20 @@ public final class RedisLocksAutoConfiguration {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     @Bean(destroyMethod = "close")
-    RedisWakeUps coordinationRedisWakeUps(
-            CoordinationProperties properties, ListableBeanFactory beans, OwnProcess own, Environment environment) {
-        return new RedisWakeUps(
-                connections(properties, beans), properties.redis().effectivePrefix(environment), own.id());
+    RedisWakeUps coordinationRedisWakeUps(RedisConnections redis, OwnProcess own) {
+        return new RedisWakeUps(redis.factory(), redis.prefix, own.id());
     }
 
     @Bean(destroyMethod = "close")
-    RedisLeaseStore coordinationRedisLeaseStore(
-            CoordinationProperties properties, ListableBeanFactory beans, Environment environment) {
-        Redis redis = properties.redis();
-        RedisConnectionFactory connections = connections(properties, beans);
-        if (redis.waitReplicas() > 0 && connections instanceof JedisConnectionFactory) {
+    RedisLeaseStore coordinationRedisLeaseStore(CoordinationProperties properties, RedisConnections redis) {
+        int waitReplicas = properties.redis().waitReplicas();
+        if (waitReplicas > 0 && redis.factory() instanceof JedisConnectionFactory) {
             throw new InvalidConfigurationPropertyValueException(
                     "coordination.redis.wait-replicas",
-                    redis.waitReplicas(),
+                    waitReplicas,
                     "Jedis does not wait for replicas. Use Lettuce, which Spring Boot does by default, or leave the property out.");
         }
-        return new RedisLeaseStore(connections, redis.effectivePrefix(environment), redis.waitReplicas());
+        return new RedisLeaseStore(redis.factory(), redis.prefix, waitReplicas);
     }
 
     @Bean(destroyMethod = "close")
@@ -79,13 +72,5 @@ public final class RedisLocksAutoConfiguration {
             log.warn(warning);
         }
         return store;
-    }
-
-    static RedisConnectionFactory connections(CoordinationProperties properties, ListableBeanFactory beans) {
-        return NamedBean.of(
-                RedisConnectionFactory.class,
-                "coordination.redis.connection-factory",
-                properties.redis().connectionFactory(),
-                beans);
     }
 }

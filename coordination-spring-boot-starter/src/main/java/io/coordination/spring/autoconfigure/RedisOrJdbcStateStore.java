@@ -1,8 +1,5 @@
 package io.coordination.spring.autoconfigure;
 
-import io.coordination.jdbc.JdbcStateStore;
-import io.coordination.jdbc.StateTable;
-import io.coordination.spring.autoconfigure.CoordinationProperties.Jdbc;
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.StoredState;
 import java.util.function.Consumer;
@@ -10,7 +7,6 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.ListableBeanFactory;
 
 /**
  * Keeps shared states in Redis, as the locks are there. But if a database has the table of shared states, they stay there: all instances have to find earlier states
@@ -21,29 +17,25 @@ final class RedisOrJdbcStateStore implements SharedStateStore {
     private static final Logger log = LoggerFactory.getLogger(RedisOrJdbcStateStore.class);
 
     private final SharedStateStore redis;
-    private final Jdbc properties;
-    private final String application;
-    private final ListableBeanFactory beans;
+    private final DataSources databases;
     private volatile @Nullable SharedStateStore chosen;
 
-    RedisOrJdbcStateStore(SharedStateStore redis, Jdbc properties, String application, ListableBeanFactory beans) {
+    RedisOrJdbcStateStore(SharedStateStore redis, DataSources databases) {
         this.redis = redis;
-        this.properties = properties;
-        this.application = application;
-        this.beans = beans;
+        this.databases = databases;
     }
 
     private SharedStateStore chosen() {
         SharedStateStore known = chosen;
         if (known == null) {
-            DataSource database = new DataSources(properties, beans).withStates();
+            DataSource database = databases.withStates();
             if (database == null) {
                 known = redis;
             } else {
-                known = new JdbcStateStore(database, new StateTable(properties.stateTable(), application));
+                known = databases.stateStore(database);
                 log.info(
                         "Shared states stay in the database, as it has the table {}. To have them in Redis, drop that table while no instance runs.",
-                        properties.stateTable());
+                        databases.jdbc.stateTable());
             }
             chosen = known;
         }

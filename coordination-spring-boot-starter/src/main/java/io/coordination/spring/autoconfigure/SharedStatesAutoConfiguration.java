@@ -1,9 +1,7 @@
 package io.coordination.spring.autoconfigure;
 
 import io.coordination.jdbc.JdbcStateStore;
-import io.coordination.jdbc.StateTable;
 import io.coordination.redis.RedisStateStore;
-import io.coordination.spring.autoconfigure.CoordinationProperties.Jdbc;
 import io.coordination.spring.autoconfigure.TableInitializer.Table;
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.SharedStates;
@@ -21,6 +19,7 @@ import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitializat
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
@@ -38,19 +37,20 @@ public final class SharedStatesAutoConfiguration {
     @ConditionalOnProperty(name = "coordination.store", havingValue = "redis")
     @ConditionalOnClass(RedisConnectionFactory.class)
     @ConditionalOnBean(RedisConnectionFactory.class)
+    @Import(RedisConnections.class)
     static class InRedis {
 
         @Bean
         @ConditionalOnMissingBean(SharedStateStore.class)
         SharedStateStore coordinationStateStore(
-                CoordinationProperties properties, ListableBeanFactory beans, Environment environment) {
-            RedisStateStore redis = new RedisStateStore(
-                    RedisLocksAutoConfiguration.connections(properties, beans),
-                    properties.redis().effectivePrefix(environment));
+                RedisConnections redis,
+                CoordinationProperties properties,
+                Environment environment,
+                ListableBeanFactory beans) {
+            RedisStateStore store = new RedisStateStore(redis.factory(), redis.prefix);
             return ClassUtils.isPresent("org.springframework.jdbc.core.JdbcTemplate", InRedis.class.getClassLoader())
-                    ? new RedisOrJdbcStateStore(
-                            redis, properties.jdbc(), properties.jdbc().effectiveApplication(environment), beans)
-                    : redis;
+                    ? new RedisOrJdbcStateStore(store, new DataSources(properties, environment, beans))
+                    : store;
         }
     }
 
@@ -59,24 +59,19 @@ public final class SharedStatesAutoConfiguration {
     @ConditionalOnClass({DataSource.class, JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class})
     @Conditional(OneDataSource.class)
     @ConditionalOnMissingBean(SharedStateStore.class)
+    @Import(DataSources.class)
     static class InDatabase {
 
         @Bean
-        TableInitializer coordinationStateTableInitializer(
-                CoordinationProperties properties, ListableBeanFactory beans) {
-            return new TableInitializer(
-                    Table.STATE, properties.jdbc(), new DataSources(properties.jdbc(), beans).ofStates());
+        TableInitializer coordinationStateTableInitializer(DataSources databases) {
+            return new TableInitializer(Table.STATE, databases.jdbc, databases.ofStates());
         }
 
         @Bean
         @DependsOnDatabaseInitialization
         JdbcStateStore coordinationStateStore(
-                @Qualifier("coordinationStateTableInitializer") TableInitializer table,
-                CoordinationProperties properties,
-                Environment environment) {
-            Jdbc jdbc = properties.jdbc();
-            return new JdbcStateStore(
-                    table.dataSource(), new StateTable(jdbc.stateTable(), jdbc.effectiveApplication(environment)));
+                @Qualifier("coordinationStateTableInitializer") TableInitializer table, DataSources databases) {
+            return databases.stateStore(table.dataSource());
         }
     }
 

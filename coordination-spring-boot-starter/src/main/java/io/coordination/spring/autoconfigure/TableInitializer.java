@@ -18,6 +18,7 @@ import java.sql.SQLTransientConnectionException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.stream.StreamSupport;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
@@ -53,31 +54,26 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
 
     /** A table of coordination, with the script on the class path that creates it, and its name there. */
     enum Table {
-        LOCK(LockTable.SCRIPT, LockTable.DEFAULT_NAME),
-        FENCE(FenceTable.SCRIPT, FenceTable.DEFAULT_NAME),
-        INBOX(InboxTable.SCRIPT, InboxTable.DEFAULT_NAME),
-        STATE(StateTable.SCRIPT, StateTable.DEFAULT_NAME),
-        MAILBOX(MailboxTable.SCRIPT, MailboxTable.DEFAULT_NAME),
-        OUTBOX(OutboxTable.SCRIPT, OutboxTable.DEFAULT_NAME);
+        LOCK(LockTable.SCRIPT, LockTable.DEFAULT_NAME, Jdbc::lockTable),
+        FENCE(FenceTable.SCRIPT, FenceTable.DEFAULT_NAME, Jdbc::fenceTable),
+        INBOX(InboxTable.SCRIPT, InboxTable.DEFAULT_NAME, Jdbc::inboxTable),
+        STATE(StateTable.SCRIPT, StateTable.DEFAULT_NAME, Jdbc::stateTable),
+        MAILBOX(MailboxTable.SCRIPT, MailboxTable.DEFAULT_NAME, Jdbc::mailboxTable),
+        OUTBOX(OutboxTable.SCRIPT, OutboxTable.DEFAULT_NAME, Jdbc::outboxTable);
 
         private final String script;
         private final String nameInScript;
+        private final Function<Jdbc, String> property;
 
-        Table(String script, String nameInScript) {
+        Table(String script, String nameInScript, Function<Jdbc, String> property) {
             this.script = script;
             this.nameInScript = nameInScript;
+            this.property = property;
         }
 
         /** The name that the property gives. */
         String name(Jdbc jdbc) {
-            return switch (this) {
-                case LOCK -> jdbc.lockTable();
-                case FENCE -> jdbc.fenceTable();
-                case INBOX -> jdbc.inboxTable();
-                case STATE -> jdbc.stateTable();
-                case MAILBOX -> jdbc.mailboxTable();
-                case OUTBOX -> jdbc.outboxTable();
-            };
+            return property.apply(jdbc);
         }
     }
 
@@ -188,12 +184,7 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
     private static DatabaseInitializationSettings settings(String script, SchemaInitialization when) {
         DatabaseInitializationSettings settings = new DatabaseInitializationSettings();
         settings.setSchemaLocations(List.of("classpath:" + script));
-        settings.setMode(
-                switch (when) {
-                    case ALWAYS -> DatabaseInitializationMode.ALWAYS;
-                    case EMBEDDED -> DatabaseInitializationMode.EMBEDDED;
-                    case NEVER -> DatabaseInitializationMode.NEVER;
-                });
+        settings.setMode(DatabaseInitializationMode.valueOf(when.name()));
         return settings;
     }
 }
