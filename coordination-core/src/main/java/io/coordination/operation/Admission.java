@@ -11,7 +11,7 @@ sealed interface Admission {
     /** No operation is submitted, as an operation with the id of {@code other} joins that one. */
     record Joined(OperationHandle<?> other) implements Admission {}
 
-    /** A nested operation cannot begin before that has ended. */
+    /** A nested operation cannot begin before this wait has ended. */
     record Blocked(Wait by) implements Admission {}
 
     /** Nothing has changed. The path has the ids along a cycle, or the two ids of an unknown dependency. */

@@ -198,7 +198,7 @@ final class AfterStep implements Effects {
         callbacks = Turn.with(callbacks, () -> ended.complete(null));
     }
 
-    /** Does it all. All callers are told before the first callback runs, which may ask for any of them. */
+    /** Runs the effects. All callers are told before the first callback runs, which may ask for any of them. */
     void run() {
         if (effects != null) {
             effects.forEach(Runnable::run);

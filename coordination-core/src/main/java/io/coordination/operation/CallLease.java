@@ -34,7 +34,7 @@ final class CallLease {
         return held;
     }
 
-    /** Acquires it for the body, unless an earlier attempt did.  */
+    /** Acquires it for the body, unless an earlier attempt did. */
     Lease forBody(Consumer<LeaseLostException> onLost) throws InterruptedException {
         Lease mine = held;
         if (mine != null) {

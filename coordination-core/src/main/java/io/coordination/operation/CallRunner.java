@@ -218,8 +218,7 @@ final class CallRunner {
         }
 
         private void awaitNested() {
-            steps.awaitUninterruptibly(
-                    () -> call.nested.stream().allMatch(nested -> nested.begun().awaitsTransaction()));
+            steps.awaitUninterruptibly(() -> !call.hasNested(other -> !other.awaitsTransaction));
         }
 
         private @Nullable Step undo(OperationCall<?> undoes, RollbackContext context) {

@@ -6,13 +6,7 @@ import java.util.Deque;
 import java.util.List;
 
 /** Continues or skips the operations that depend on one that has ended. */
-final class Dependents {
-
-    private final TurnBook book;
-
-    Dependents(TurnBook book) {
-        this.book = book;
-    }
+record Dependents(TurnBook book) {
 
     /** The caller has been told that a running operation failed. Dependents that only need its end go on waiting. */
     void failed(Turn turn, Ending how) {
@@ -20,7 +14,7 @@ final class Dependents {
         List<Turn.Edge> edges = turn.takeDependents();
         List<Turn.Edge> kept = new ArrayList<>(edges);
         kept.removeIf(Turn.Edge::needsSuccess);
-        turn.dependents = kept.isEmpty() ? null : kept;
+        turn.dependents = kept;
         turn.deadDependents = 0;
         edges.stream().filter(Turn.Edge::needsSuccess).forEach(edge -> skip(edge, turn, how));
     }

@@ -1,7 +1,6 @@
 package io.coordination.operation;
 
 import io.coordination.operation.TurnBook.Dropped;
-import io.coordination.operation.Undoing.Compensation;
 import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
 import java.time.Duration;
@@ -41,7 +40,7 @@ final class Lifecycle {
         if (unmet != null) {
             return new Admission.Blocked(new Wait.OnTurn(unmet));
         }
-        Skipped skipped = turns.skippedWithin(turn, outer, now.nanos());
+        Skipped skipped = turns.skippedWithin(turn, now.nanos());
         if (skipped != null) {
             turn.outer = outer;
             turn.state = Turn.State.OVER;
@@ -54,7 +53,6 @@ final class Lifecycle {
         }
         turns.beginWithin(turn, outer);
         Run around = outer.begun();
-        around.nestedBegins();
         outer.nested = Turn.with(outer.nested, turn);
         outer.blockedBy(new Wait.OnTurn(turn));
         turn.isForRollback = !around.isBodyInside();
@@ -126,34 +124,23 @@ final class Lifecycle {
 
     /** The transaction of the caller has ended. If it was rolled back, a success in it is undone. */
     Step transactionEnded(Turn turn, boolean committed, Moment now, Effects out) {
-        Run run = turn.begun();
         if (!committed) {
             lose(turn, "the transaction in which it was called was rolled back", now, out);
         }
-        if (run.awaitsTransaction() && turn.outer != null) {
-            turn.outer.begun().nestedGoesOn();
-        }
         turn.awaitsTransaction = false;
-        return follow(turn, run.leaveTransaction(now.nanos()), now, out);
+        return follow(turn, turn.begun().leaveTransaction(now.nanos()), now, out);
     }
 
     private Step follow(Turn turn, Step next, Moment now, Effects out) {
         Run run = turn.begun();
         if (run.awaitsTransaction() && !turn.awaitsTransaction) {
-            awaitTransaction(turn, run, now, out);
+            tell(turn, now, out);
+            out.awaitsTransaction(turn);
+            turns.awaitTransaction(turn, run.ending(now.nanos()));
+            stall.moved(now.nanos());
         }
         out.wakeAt(run.wakeAt());
         return next;
-    }
-
-    private void awaitTransaction(Turn turn, Run run, Moment now, Effects out) {
-        tell(turn, now, out);
-        out.awaitsTransaction(turn);
-        if (turn.outer != null) {
-            turn.outer.begun().nestedAwaitsTransaction();
-        }
-        turns.awaitTransaction(turn, run.ending(now.nanos()));
-        stall.moved(now.nanos());
     }
 
     /** Does what is due for operations that run. Returns when something is due next. */
@@ -299,19 +286,10 @@ final class Lifecycle {
 
     private static void endNested(Turn turn, Run run, Turn outer) {
         Run around = outer.begun();
-        boolean counts = run.hasSucceeded() && (around.isBodyInside() || around.awaitsTransaction());
         outer.nested = Turn.without(outer.nested, turn);
-        around.nestedEnds(
-                counts
-                        ? run.completed().stream()
-                                .filter(Lifecycle::isToBeUndone)
-                                .toList()
-                        : List.of());
-    }
-
-    private static boolean isToBeUndone(Compensation compensation) {
-        Operation<?> operation = compensation.turn().operation;
-        return operation.rollback() != null || operation.id() != null;
+        if (run.hasSucceeded() && (around.isBodyInside() || around.awaitsTransaction())) {
+            around.adopt(run);
+        }
     }
 
     private static void settle(Turn turn, Ending how, Moment now, Effects out) {

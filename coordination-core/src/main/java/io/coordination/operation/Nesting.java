@@ -7,24 +7,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs operations within the turn of another one. */
-final class Nesting {
+record Nesting(StepLock steps, Submission submission, TurnLending lending, CallRunner runner) {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
 
     /** How many operations that may have to be undone can be nested in one. */
     static final int MOST_COMPENSATIONS = 10_000;
-
-    private final StepLock steps;
-    private final Submission submission;
-    private final TurnLending lending;
-    private final CallRunner runner;
-
-    Nesting(StepLock steps, Submission submission, TurnLending lending, CallRunner runner) {
-        this.steps = steps;
-        this.submission = submission;
-        this.lending = lending;
-        this.runner = runner;
-    }
 
     @SuppressWarnings("unchecked") // the id says that a joined operation is the same, with the same result
     <T extends @Nullable Object> OperationHandle<T> start(Operation<T> operation, OperationCall<?> outer)

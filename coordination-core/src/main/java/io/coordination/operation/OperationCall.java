@@ -44,7 +44,6 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     }
 
     final Owner owner;
-    final Surrounding surrounding;
     final @Nullable CallLease lease;
 
     private final long submittedMicros;
@@ -59,25 +58,24 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     /** Leases of nested operations that may yet be undone. */
     private List<CallLease> keptLeases = List.of();
     /** Signalled when the turn comes; null if no thread waits for that. */
-    private @Nullable Condition granted;
+    @Nullable
+    Condition granted;
 
     /** Operations that its body submitted; null if there are none. */
     @Nullable
     UnseenWaits submitted;
 
-    /** Ends the wish to know of the end of the transaction in which the body runs; null if there is none. */
+    /** Stops listening for the end of the transaction in which the body runs; null if there is none. */
     @Nullable
     Runnable forgetTransaction;
 
     @Nullable
     InterruptibleThread interruptible;
 
-    /** Actions to run when the body is to leave. Guarded by the lock of the executor, as is the next one. */
+    /** Actions to run when the body is to leave. Guarded by the lock of the executor. */
     private List<Runnable> onCancel = List.of();
 
-    private boolean isCancelling;
-
-    /** Why the body is to leave. */
+    /** Why the body is to leave. Written under the lock of the executor. */
     volatile @Nullable Throwable cancellation;
 
     volatile @Nullable RunningBody inside;
@@ -94,9 +92,8 @@ final class OperationCall<T extends @Nullable Object> extends Turn
             Surrounding surrounding,
             @Nullable CallLease lease,
             Moment now) {
-        super(operation, id, key, options, boundToThread, now.nanos());
+        super(operation, id, key, options, boundToThread, surrounding, now.nanos());
         this.owner = owner;
-        this.surrounding = surrounding;
         this.lease = lease;
         this.submittedMicros = now.micros();
     }
@@ -210,8 +207,8 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     public void onCancel(Runnable action) {
         Objects.requireNonNull(action, "action");
         boolean isLate = owner.locked(() -> {
-            onCancel = isCancelling ? onCancel : with(onCancel, action);
-            return isCancelling;
+            onCancel = cancellation == null ? with(onCancel, action) : onCancel;
+            return cancellation != null;
         });
         if (isLate) {
             action.run();
@@ -221,7 +218,6 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     /** The actions to run now that the body is to end; empty the second time. Under the lock of the executor. */
     List<Runnable> takeOnCancel() {
         List<Runnable> actions = onCancel;
-        isCancelling = true;
         onCancel = List.of();
         return actions;
     }
@@ -253,11 +249,6 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     /** Under the lock of the executor. */
     boolean hasReached(End end) {
         return report != null || end == End.TOLD && run != null && run.isTold;
-    }
-
-    @Override
-    Surrounding surrounding() {
-        return surrounding;
     }
 
     @Override
@@ -294,17 +285,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
         return ofResult != null && ofResult.hasStages() || ofEnd != null && ofEnd.hasStages();
     }
 
-    /** Waits until the turn has come, or never will. Under the lock of the executor, with a condition of that lock. */
-    void awaitTurn(Supplier<Condition> newCondition) throws InterruptedException {
-        while (hasNotBegun()) {
-            if (granted == null) {
-                granted = newCondition.get();
-            }
-            granted.await();
-        }
-    }
-
-    /** Ends {@link #awaitTurn}. Under the lock of the executor. */
+    /** Wakes the thread that waits for its turn. Under the lock of the executor. */
     void signalTurn() {
         if (granted != null) {
             granted.signal();

@@ -173,25 +173,18 @@ public record OperationOptions(
     /** A copy of these options that can be changed. */
     private final class Draft {
 
-        Priority priority = OperationOptions.this.priority;
-
-        @Nullable
-        Duration timeout = OperationOptions.this.timeout;
-
-        @Nullable
-        Duration queueTimeout = OperationOptions.this.queueTimeout;
-
-        @Nullable
-        Duration deadline = OperationOptions.this.deadline;
-
-        boolean interrupt = OperationOptions.this.interrupt;
-        Duration cancelGrace = OperationOptions.this.cancelGrace;
-        OnAbandoned onAbandoned = OperationOptions.this.onAbandoned;
-        int retries = OperationOptions.this.retries;
-        Duration retryBackoff = OperationOptions.this.retryBackoff;
-        Duration rollbackTimeout = OperationOptions.this.rollbackTimeout;
-        int rollbackAttempts = OperationOptions.this.rollbackAttempts;
-        WhenDuplicate whenDuplicate = OperationOptions.this.whenDuplicate;
+        private Priority priority = OperationOptions.this.priority;
+        private @Nullable Duration timeout = OperationOptions.this.timeout;
+        private @Nullable Duration queueTimeout = OperationOptions.this.queueTimeout;
+        private @Nullable Duration deadline = OperationOptions.this.deadline;
+        private boolean interrupt = OperationOptions.this.interrupt;
+        private Duration cancelGrace = OperationOptions.this.cancelGrace;
+        private OnAbandoned onAbandoned = OperationOptions.this.onAbandoned;
+        private int retries = OperationOptions.this.retries;
+        private Duration retryBackoff = OperationOptions.this.retryBackoff;
+        private Duration rollbackTimeout = OperationOptions.this.rollbackTimeout;
+        private int rollbackAttempts = OperationOptions.this.rollbackAttempts;
+        private WhenDuplicate whenDuplicate = OperationOptions.this.whenDuplicate;
 
         OperationOptions options() {
             return new OperationOptions(

@@ -60,13 +60,11 @@ final class OperationReports {
     }
 
     private static List<String> waitsFor(Turn turn) {
-        return turn.prerequisites == null
-                ? List.of()
-                : turn.prerequisites.stream()
-                        .filter(before -> before.state != Turn.State.OVER)
-                        .limit(OperationStatus.MOST_SHOWN)
-                        .map(before -> before.id)
-                        .toList();
+        return turn.prerequisites.stream()
+                .filter(before -> before.state != Turn.State.OVER)
+                .limit(OperationStatus.MOST_SHOWN)
+                .map(before -> before.id)
+                .toList();
     }
 
     static OperationCounts counts(Turns turns, List<Turn> running) {

@@ -1,6 +1,6 @@
 package io.coordination.operation;
 
-/** Where an operation is on its way. */
+/** The state of an operation. */
 public enum OperationState {
     /** Waits for operations on which it depends. */
     WAITING,

@@ -6,11 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an operation that is not over stands.
+ * The status of an operation that is not over.
  *
  * @param key null if none
  * @param priority the one in force: that of the most urgent operation that depends on it, if higher than its own
- * @param state where it is on its way
  * @param submittedAt wall clock
  * @param waited from the submission to the turn, or to now
  * @param ran from the turn to now; zero if it has not come

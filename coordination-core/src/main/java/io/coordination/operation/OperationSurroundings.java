@@ -36,7 +36,7 @@ public interface OperationSurroundings {
         default void ended(OperationReport report) {}
     }
 
-    /** The time for which it is in place. */
+    /** Keeps the context in place until it is closed. */
     @FunctionalInterface
     interface Scope extends AutoCloseable {
 

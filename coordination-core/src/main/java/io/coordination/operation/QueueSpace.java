@@ -10,15 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The places in the queue: how many there are for which priority, and which operation is evicted for a more urgent one. */
-final class QueueSpace {
-
-    private final TurnBook book;
-    private final Dependents dependents;
-
-    QueueSpace(TurnBook book, Dependents dependents) {
-        this.book = book;
-        this.dependents = dependents;
-    }
+record QueueSpace(TurnBook book, Dependents dependents) {
 
     /** Returns the first of these for which there is no place, and changes nothing; null if all have one. */
     @Nullable
@@ -82,7 +74,7 @@ final class QueueSpace {
         }
         while (!left.isEmpty()) {
             Turn turn = left.poll();
-            if (all.add(turn) && turn.prerequisites != null) {
+            if (all.add(turn)) {
                 left.addAll(turn.prerequisites);
             }
         }

@@ -173,9 +173,4 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
         return new UnsupportedOperationException(
                 "Only the executor completes the future of an operation. Cancel it, or take a copy() to complete.");
     }
-
-    @Override
-    public <U> CompletableFuture<U> newIncompleteFuture() {
-        return new CompletableFuture<>();
-    }
 }

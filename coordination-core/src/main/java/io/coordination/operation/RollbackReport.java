@@ -21,7 +21,7 @@ public record RollbackReport(
         @Nullable Throwable failure,
         @Nullable Operation<?> again) {
 
-    /** Of a rollback that is not to be repeated. */
+    /** Reports a rollback that is not to be repeated. */
     public RollbackReport(
             String id, String name, int attempts, Duration took, boolean timedOut, @Nullable Throwable failure) {
         this(id, name, attempts, took, timedOut, failure, null);

@@ -63,8 +63,6 @@ final class Run {
     private long leaveBy = Alarm.NEVER;
 
     private boolean abandoned;
-    private int nested;
-    private int nestedInTransaction;
     private boolean isInTransaction;
     private boolean hasLease;
     /** Why a success does not count after all; null if it does. */
@@ -111,7 +109,8 @@ final class Run {
         if (at != At.NESTED) {
             return new Step.Nothing();
         }
-        if (nested > 0) {
+        // The body does not wait for the transaction of a nested operation.
+        if (turn.hasNested(other -> !other.awaitsTransaction)) {
             return new Step.AwaitNested();
         }
         abandoned = false;
@@ -155,7 +154,7 @@ final class Run {
     private Step conclude(Reason why, long now) {
         reason = why;
         boolean holds = hasLease || turn.key != null || !turn.keys.isEmpty();
-        if (isInTransaction && (holds || mayBeUndone() || nestedInTransaction > 0)) {
+        if (isInTransaction && (holds || mayBeUndone() || turn.hasNested(other -> other.awaitsTransaction))) {
             at = At.TRANSACTION;
             return new Step.Nothing();
         }
@@ -309,36 +308,18 @@ final class Run {
         return at == At.BODY || at == At.NESTED || at == At.UNDO && undoing.isStopped;
     }
 
-    void nestedBegins() {
-        nested++;
-    }
-
-    /** A nested operation is over. Its effects are undone with this operation, in reverse order of these calls. */
-    void nestedEnds(List<Compensation> toUndo) {
-        nested--;
+    /** A nested operation has succeeded. It is undone with this operation, in reverse order of these calls. */
+    void adopt(Run nested) {
+        List<Compensation> toUndo = new ArrayList<>(nested.undoing.compensations);
+        Operation<?> operation = nested.turn.operation;
+        if (operation.rollback() != null || operation.id() != null) {
+            toUndo.add(new Compensation(nested.turn, nested.body, nested.result));
+        }
         toUndo.forEach(this::add);
     }
 
-    /** A nested operation waits for a transaction. The body of this operation does not wait for that. */
-    void nestedAwaitsTransaction() {
-        nested--;
-        nestedInTransaction++;
-    }
-
-    void nestedGoesOn() {
-        nestedInTransaction--;
-        nested++;
-    }
-
-    void add(Compensation compensation) {
+    private void add(Compensation compensation) {
         undoing.compensations = Turn.with(undoing.compensations, compensation);
-    }
-
-    /** The rollbacks that undo a success, the first to be completed first. */
-    List<Compensation> completed() {
-        List<Compensation> all = new ArrayList<>(undoing.compensations);
-        all.add(new Compensation(turn, body, result));
-        return all;
     }
 
     /** The executor is closed, and does not wait for the body or the rollback. */

@@ -103,6 +103,21 @@ final class StepLock {
         }
     }
 
+    /** Waits until the turn of an operation has come, or never will. */
+    void awaitTurn(OperationCall<?> call) throws InterruptedException {
+        lock.lock();
+        try {
+            while (call.hasNotBegun()) {
+                if (call.granted == null) {
+                    call.granted = lock.newCondition();
+                }
+                call.granted.await();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Waits for a condition that is checked under this lock. An interrupt ends the wait, and is kept for later. */
     void awaitAtMost(long nanos, BooleanSupplier done) {
         lock.lock();

@@ -14,41 +14,24 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Submits operations: waits for a place in the queue, joins operations of the same id, or says why one is refused. */
-final class Submission {
+/**
+ * Submits operations: waits for a place in the queue, joins operations of the same id, or says why one is refused.
+ *
+ * @param waitForRoom zero if a full queue refuses at once
+ * @param numbers for the ids of operations that have none
+ */
+record Submission(
+        OperationCall.Owner owner,
+        StepLock steps,
+        CallingThreads threads,
+        OperationOptions defaultOptions,
+        OperationSurroundings surroundings,
+        @Nullable DistributedLockManager locks,
+        Duration waitForRoom,
+        Duration stallThreshold,
+        AtomicLong numbers) {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
-
-    private final OperationCall.Owner owner;
-    private final StepLock steps;
-    private final CallingThreads threads;
-    private final OperationOptions defaultOptions;
-    private final OperationSurroundings surroundings;
-    private final @Nullable DistributedLockManager locks;
-    /** Zero if a full queue refuses at once. */
-    private final Duration waitForRoom;
-
-    private final Duration stallThreshold;
-    private final AtomicLong numbers = new AtomicLong();
-
-    Submission(
-            OperationCall.Owner owner,
-            StepLock steps,
-            CallingThreads threads,
-            OperationOptions defaultOptions,
-            OperationSurroundings surroundings,
-            @Nullable DistributedLockManager locks,
-            Duration waitForRoom,
-            Duration stallThreshold) {
-        this.owner = owner;
-        this.steps = steps;
-        this.threads = threads;
-        this.defaultOptions = defaultOptions;
-        this.surroundings = surroundings;
-        this.locks = locks;
-        this.waitForRoom = waitForRoom;
-        this.stallThreshold = stallThreshold;
-    }
 
     <T extends @Nullable Object> OperationCall<T> create(Operation<T> operation, boolean boundToThread) {
         OperationOptions options = operation.options(defaultOptions);
@@ -80,9 +63,7 @@ final class Submission {
     List<OperationHandle<?>> enter(List<OperationCall<?>> calls) {
         OperationCall<?> within = threads.current();
         List<OperationHandle<?>> handles = new ArrayList<>(calls);
-        AfterStep after = new AfterStep(steps.targets, false);
-        Admission admission = steps.step((now, out) -> enterOrWait(calls, handles, within, out), after);
-        after.run();
+        Admission admission = steps.step((now, after) -> enterOrWait(calls, handles, within, after));
         if (admission instanceof Refused refused) {
             throw refuse((OperationCall<?>) refused.turn(), refused);
         }

@@ -1,11 +1,13 @@
 package io.coordination.operation;
 
+import io.coordination.operation.OperationSurroundings.Surrounding;
 import io.coordination.time.Alarm;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,7 @@ class Turn {
     /** Only the thread that submitted it can run it. */
     final boolean boundToThread;
 
+    final Surrounding surrounding;
     final long submittedAt;
     final long expiresAt;
 
@@ -45,12 +48,10 @@ class Turn {
     State state = State.WAITING;
     long sequence;
     int missing;
-    /** Operations that have to end first, ended ones included; null if there are none. */
-    @Nullable
-    List<Turn> prerequisites;
-    /** Operations that wait for this one; null if there are none. */
-    @Nullable
-    List<Edge> dependents;
+    /** Operations that have to end first, ended ones included. */
+    List<Turn> prerequisites = List.of();
+    /** Operations that wait for this one. */
+    List<Edge> dependents = List.of();
 
     int deadDependents;
     /** Its caller was told that it failed: dependents that need its success do not wait for its end. */
@@ -106,12 +107,14 @@ class Turn {
             @Nullable String key,
             OperationOptions options,
             boolean boundToThread,
+            Surrounding surrounding,
             long now) {
         this.operation = operation;
         this.id = id;
         this.key = key;
         this.options = options;
         this.boundToThread = boundToThread;
+        this.surrounding = surrounding;
         this.submittedAt = now;
         this.expiresAt = Math.min(Alarm.after(now, options.queueTimeout()), Alarm.after(now, options.deadline()));
         this.priority = options.priority();
@@ -125,10 +128,6 @@ class Turn {
     /** Whether it takes the place of an operation with the same id that has not begun. */
     boolean replaces() {
         return options.whenDuplicate() == WhenDuplicate.REPLACE;
-    }
-
-    OperationSurroundings.Surrounding surrounding() {
-        return OperationSurroundings.Surrounding.NONE;
     }
 
     Run begun() {
@@ -149,6 +148,15 @@ class Turn {
         return isForRollback || outer != null && outer.isWithinRollback();
     }
 
+    boolean hasNested(Predicate<Turn> wanted) {
+        for (int i = 0; i < nested.size(); i++) {
+            if (wanted.test(nested.get(i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     void waitFor(Turn other, boolean needsSuccess) {
         prerequisites = with(prerequisites, other);
         other.dependents = with(other.dependents, new Edge(this, needsSuccess));
@@ -156,21 +164,21 @@ class Turn {
     }
 
     List<Edge> takeDependents() {
-        List<Edge> taken = dependents == null ? List.of() : dependents;
-        dependents = null;
+        List<Edge> taken = dependents;
+        dependents = List.of();
         return taken;
     }
 
     /** No longer waits for its dependencies. Dead edges stay until they are half of a list, so that removing one is cheap. */
     void waitForNothing() {
-        for (Turn other : prerequisites == null ? List.<Turn>of() : prerequisites) {
+        for (Turn other : prerequisites) {
             List<Edge> edges = other.dependents;
-            if (edges != null && ++other.deadDependents > edges.size() / 2) {
+            if (!edges.isEmpty() && ++other.deadDependents > edges.size() / 2) {
                 edges.removeIf(edge -> edge.waiting().state == State.OVER);
                 other.deadDependents = 0;
             }
         }
-        prerequisites = null;
+        prerequisites = List.of();
     }
 
     void blockedBy(Wait wait) {

@@ -137,9 +137,7 @@ final class TurnBook {
             } else {
                 next.priority = to;
             }
-            if (next.prerequisites != null) {
-                left.addAll(next.prerequisites);
-            }
+            left.addAll(next.prerequisites);
         }
     }
 

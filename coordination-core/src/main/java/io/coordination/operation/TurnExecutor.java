@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -67,7 +68,8 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
                 builder.surroundings,
                 builder.locks,
                 builder.whenFull == WhenFull.WAIT ? builder.offerTimeout : Duration.ZERO,
-                builder.stallThreshold);
+                builder.stallThreshold,
+                new AtomicLong());
         nesting = new Nesting(steps, submission, lending, runner);
     }
 
@@ -128,16 +130,9 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     }
 
     private void awaitTurn(OperationCall<?> call) throws InterruptedException {
-        InterruptedException interrupted = null;
-        steps.lock.lock();
         try {
-            call.awaitTurn(steps.lock::newCondition);
-        } catch (InterruptedException e) {
-            interrupted = e;
-        } finally {
-            steps.lock.unlock();
-        }
-        if (interrupted != null) {
+            steps.awaitTurn(call);
+        } catch (InterruptedException interrupted) {
             call.cancel("the thread that was to run it was interrupted");
             // Its turn may have come meanwhile. Then it passes on, and the body does not run.
             runner.runHere(call);
@@ -159,8 +154,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
 
     @Override
     public Optional<OperationContext> current() {
-        OperationCall<?> call = threads.current();
-        return call == null ? Optional.empty() : Optional.of(call);
+        return Optional.ofNullable(threads.current());
     }
 
     @Override

@@ -10,17 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Lets a thread wait within a turn. The thread lends the turn to the operation for which it waits, or to one that
  * has to come before that, and to no other. It waits if these run already, and fails if it would wait for itself.
  */
-final class TurnLending {
-
-    private final StepLock steps;
-    private final CallingThreads threads;
-    private final CallRunner runner;
-
-    TurnLending(StepLock steps, CallingThreads threads, CallRunner runner) {
-        this.steps = steps;
-        this.threads = threads;
-        this.runner = runner;
-    }
+record TurnLending(StepLock steps, CallingThreads threads, CallRunner runner) {
 
     /** See {@link OperationCall.Owner#await}. An operation that has the turn is not cut short when the time is up. */
     boolean await(OperationCall<?> target, End end, long nanos) throws InterruptedException {
@@ -48,8 +38,7 @@ final class TurnLending {
         }
         after.run();
         // An interrupt of the lender must not reach the operation that has its turn. Another thread than that of the
-        // body may lend the turn as
-        // well: it is not interrupted on behalf of the body.
+        // body may lend the turn as well: it is not interrupted on behalf of the body.
         InterruptibleThread body = Objects.requireNonNull(self.interruptible);
         boolean shields = body.isCallingThread();
         if (shields) {

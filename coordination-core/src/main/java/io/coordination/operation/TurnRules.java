@@ -35,7 +35,8 @@ record TurnRules(
     }
 
     private int band(Priority priority) {
-        return agingNanos == 0 ? priority.level : priority == Priority.CRITICAL ? 0 : 1;
+        // With aging, only critical operations have a band of their own.
+        return agingNanos == 0 ? priority.level : Math.min(priority.level, Priority.HIGH.level);
     }
 
     private long rank(Turn turn) {

@@ -119,13 +119,12 @@ final class Turns {
 
     private void link(Turn turn, long now) {
         for (Dependency dependency : turn.operation.dependencies()) {
-            Turn other = book.find(dependency.id());
-            OperationOutcome outcome = other == null ? book.ended.outcome(dependency.id(), now) : null;
-            boolean cannotSucceed = other == null ? outcome != OperationOutcome.SUCCEEDED : other.failed;
-            if (needsSuccess(dependency) && cannotSucceed) {
-                dependents.skip(skipped(turn, dependency, outcome, now));
+            Skipped skipped = skippedBy(dependency, turn, now);
+            if (skipped != null) {
+                dependents.skip(skipped);
                 return;
             }
+            Turn other = book.find(dependency.id());
             if (other != null) {
                 turn.waitFor(other, needsSuccess(dependency));
                 book.lift(other, turn.priority);
@@ -140,7 +139,14 @@ final class Turns {
         return dependency.requirement() == Dependency.Requirement.SUCCEEDED;
     }
 
-    private static Skipped skipped(Turn turn, Dependency dependency, @Nullable OperationOutcome outcome, long now) {
+    /** Null unless the operation needs the success of this dependency, which has failed or is forgotten. */
+    private @Nullable Skipped skippedBy(Dependency dependency, Turn turn, long now) {
+        Turn other = book.find(dependency.id());
+        OperationOutcome outcome = other == null ? book.ended.outcome(dependency.id(), now) : null;
+        boolean maySucceed = other == null ? outcome == OperationOutcome.SUCCEEDED : !other.failed;
+        if (maySucceed || !needsSuccess(dependency)) {
+            return null;
+        }
         Ending how = new Ending(outcome == null ? OperationOutcome.FAILED : outcome, null, now);
         return new Skipped(turn, null, dependency.id(), how);
     }
@@ -174,7 +180,7 @@ final class Turns {
         book.begins(turn);
         turn.state = Turn.State.TAKEN;
         turn.enter(root);
-        turn.prerequisites = null;
+        turn.prerequisites = List.of();
         if (turn.key != null && queue.holder(turn.key) == null) {
             queue.take(turn.key, root);
             turn.tookKey = true;
@@ -211,15 +217,11 @@ final class Turns {
 
     /** Why a nested operation is skipped; null if it is not. Its dependencies have ended. */
     @Nullable
-    Skipped skippedWithin(Turn turn, Turn outer, long now) {
+    Skipped skippedWithin(Turn turn, long now) {
         for (Dependency dependency : turn.operation.dependencies()) {
-            Turn other = book.find(dependency.id());
-            if (!needsSuccess(dependency) || other != null && hasSucceededWith(outer, other)) {
-                continue;
-            }
-            OperationOutcome outcome = other == null ? book.ended.outcome(dependency.id(), now) : null;
-            if (outcome != OperationOutcome.SUCCEEDED) {
-                return skipped(turn, dependency, outcome, now);
+            Skipped skipped = skippedBy(dependency, turn, now);
+            if (skipped != null) {
+                return skipped;
             }
         }
         return null;
@@ -255,7 +257,7 @@ final class Turns {
     @Nullable
     List<String> deadlockBefore(Turn unbegun) {
         Stream<Wait> waits = unbegun.state == Turn.State.WAITING
-                ? Objects.requireNonNull(unbegun.prerequisites).stream().map(Wait.OnTurn::new)
+                ? unbegun.prerequisites.stream().map(Wait.OnTurn::new)
                 : Stream.ofNullable(unbegun.key).map(Wait.OnKey::new);
         for (Wait wait : waits.toList()) {
             if (unblock(unbegun, wait) instanceof Unblocking.Deadlock deadlock) {

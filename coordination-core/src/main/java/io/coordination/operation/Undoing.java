@@ -85,7 +85,7 @@ final class Undoing {
         Turn turn = turn();
         Rollback rollback = Objects.requireNonNull(turn.operation.rollback());
         RollbackContext context = Objects.requireNonNull(last).context();
-        OperationSurroundings.Surrounding surrounding = turn.surrounding();
+        OperationSurroundings.Surrounding surrounding = turn.surrounding;
         Operation<Boolean> again = Operation.of("repeated-rollback", running -> {
                     try (OperationSurroundings.Scope scope = surrounding.enter()) {
                         rollback.undo(running.lease().map(context::under).orElse(context));

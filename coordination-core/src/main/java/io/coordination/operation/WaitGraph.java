@@ -35,11 +35,7 @@ final class WaitGraph {
                 return new Unblocking.Deadlock(path());
             }
             switch (turn.state) {
-                case WAITING -> {
-                    if (turn.prerequisites != null) {
-                        turn.prerequisites.forEach(before -> reach(before, turn));
-                    }
-                }
+                case WAITING -> turn.prerequisites.forEach(before -> reach(before, turn));
                 case QUEUED -> {
                     Turn holder = holderFor(turn);
                     if (holder != null) {

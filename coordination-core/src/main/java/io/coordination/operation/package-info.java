@@ -1,9 +1,9 @@
 /**
- * Operations that take their turn one at a time, or one at a time for each key: who comes next, when a caller has
- * waited long enough, and how an operation that failed is undone.
+ * Operations that take their turn one at a time, or one at a time for each key: their order, their time limits, and
+ * their rollbacks.
  *
- * <p>{@link io.coordination.operation.AtomicOperationExecutor} is what an application uses, {@link
- * io.coordination.operation.Operation} what it is given. State machines without threads or clocks decide everything:
+ * <p>An application submits an {@link io.coordination.operation.Operation} to an {@link
+ * io.coordination.operation.AtomicOperationExecutor}. State machines without threads or clocks decide everything:
  * {@code Turns} which operation is next, {@code Run} what becomes of it. {@code Lifecycle} connects them.
  */
 @NullMarked

@@ -113,7 +113,10 @@ final class TurnMutations {
                                 Run.class,
                                 "toUndo.forEach(",
                                 "java.util.Collections.reverse(toUndo = new ArrayList<>(toUndo)); $0")),
-                new Mutation("what runs within is not waited for", ".+", Mutant.of(Run.class, "nested > 0", "false")),
+                new Mutation(
+                        "what runs within is not waited for",
+                        ".+",
+                        Mutant.of(Run.class, "turn.hasNested(other -> !other.awaitsTransaction)", "$0 && false")),
                 new Mutation(
                         "a late success is told after all",
                         ".*was told .*, then .*",

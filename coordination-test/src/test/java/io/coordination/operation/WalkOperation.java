@@ -100,7 +100,14 @@ final class WalkOperation extends Turn {
             boolean heedsStops,
             boolean boundToThread,
             long now) {
-        super(operation(id, key, dependencies, hasRollback), id, key, options, boundToThread, now);
+        super(
+                operation(id, key, dependencies, hasRollback),
+                id,
+                key,
+                options,
+                boundToThread,
+                OperationSurroundings.Surrounding.NONE,
+                now);
         this.heedsStops = heedsStops;
         this.given = options.priority();
     }
