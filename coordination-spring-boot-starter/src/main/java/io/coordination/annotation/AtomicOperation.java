@@ -87,7 +87,7 @@ public @interface AtomicOperation {
     String key() default "";
 
     /**
-     * {@return what has to succeed first} A name of annotated operations stands for the one whose {@link #id()} has the same value as that of this
+     * {@return the operations that have to succeed first} A name of annotated operations stands for the one whose {@link #id()} has the same value as that of this
      * one; both need one. A text with a {@code #} is a SpEL expression for the id of an operation, or for several, as the executor knows them.
      */
     String[] dependsOn() default {};

@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 import org.springframework.core.annotation.AliasFor;
 
 /**
- * A method that is given the messages of a topic, from all instances, in causal order: whatever its publisher knew of comes before.
+ * A method that is given the messages of a topic, from all instances, in causal order: each after the messages that its publisher had seen.
  *
  * <pre>{@code
  * @CausalListener("seats")
@@ -18,9 +18,9 @@ import org.springframework.core.annotation.AliasFor;
  * <p>It takes the payload, or a {@link io.coordination.causal.ReceivedMessage} of the payload, or both, and returns nothing. The type of the
  * payload is the one that is declared here, generics included, whatever was published.
  *
- * <p>To return acknowledges the message. To throw has it given again after a pause, and nothing that depends on it before; after {@link
+ * <p>Returning acknowledges the message. If the method throws, it gets the message again after a pause, and messages that depend on it wait; after {@link
  * #attempts()} it becomes a dead letter. A message may be given again after the method has done its work, if the process ends before that is known:
- * the method has to bear that, or be {@link #exactlyOnce()}.
+ * the method must be idempotent, or be {@link #exactlyOnce()}.
  *
  * <p>Each instance is given each message. Calls pass through the proxy of the bean, so that {@code @Transactional} and {@link WithLock} work. The
  * bean is looked up for each message: a lazy one is created by the first.
@@ -40,7 +40,7 @@ public @interface CausalListener {
     @AliasFor("topic")
     String value() default "";
 
-    /** {@return whose messages} */
+    /** {@return the topic whose messages the method gets} */
     @AliasFor("value")
     String topic() default "";
 

@@ -18,7 +18,7 @@ import org.springframework.core.annotation.AliasFor;
  *
  * <p>Elsewhere the call is skipped, or fails with {@link io.coordination.election.NotLeaderException}. When this instance leads no more, or is to
  * stop, the thread of the method is interrupted; leadership is handed over when the method has returned. It can be lost under the method all the same:
- * the fencing token of {@link io.coordination.lock.DistributedLockManager#current()} is the term, and what protects the data then. A call under which
+ * the fencing token of {@link io.coordination.lock.DistributedLockManager#current()} is the term, and protects the data then. A call under which
  * leadership was lost ends with {@link io.coordination.lock.LeaseLostException}.
  *
  * <p>Order: around {@link WithLock} and {@link AtomicOperation} of the same method, and thereby around {@code @Transactional}. The method does its
@@ -43,9 +43,9 @@ public @interface LeaderOnly {
 
     /** The policy for a call on an instance that does not lead. */
     enum Elsewhere {
-        /** Nothing. For methods that return void or {@code Optional}, which is empty then. */
+        /** The call is skipped. For methods that return void or {@code Optional}, which is empty then. */
         SKIP,
-        /** {@link io.coordination.election.NotLeaderException} says who leads. */
+        /** The call ends with {@link io.coordination.election.NotLeaderException}, which names the leader. */
         FAIL
     }
 }

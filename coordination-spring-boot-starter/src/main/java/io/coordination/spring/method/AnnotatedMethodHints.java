@@ -3,20 +3,24 @@ package io.coordination.spring.method;
 import io.coordination.annotation.AtomicOperation;
 import io.coordination.annotation.CausalListener;
 import io.coordination.annotation.WithLock;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
 import org.springframework.aot.hint.ExecutableMode;
+import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.ReflectionHints;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.aot.BeanRegistrationAotContribution;
 import org.springframework.beans.factory.aot.BeanRegistrationAotProcessor;
 import org.springframework.beans.factory.support.RegisteredBean;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.expression.spel.SpelNode;
+import org.springframework.expression.spel.ast.BeanReference;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -32,18 +36,13 @@ final class AnnotatedMethodHints implements BeanRegistrationAotProcessor {
         if (methods.isEmpty()) {
             return null;
         }
-        CallExpressions expressions = new CallExpressions(bean.getBeanFactory());
         return (generation, code) -> {
             ReflectionHints hints = generation.getRuntimeHints().reflection();
             for (Method method : methods) {
                 registerCall(method, type, hints);
                 registerPayload(method, type, hints);
-                for (Method rollback : rollbacks(method, type)) {
-                    registerCall(rollback, type, hints);
-                }
-                for (String text : expressions(method)) {
-                    expressions.registerHints(new ExpressionText("", "", text), method, type, hints);
-                }
+                registerAttributes(
+                        new AnnotationAttributes(bean.getBeanFactory(), method, type, new ArrayList<>()), hints);
             }
         };
     }
@@ -68,27 +67,53 @@ final class AnnotatedMethodHints implements BeanRegistrationAotProcessor {
         }
     }
 
-    private static List<Method> rollbacks(Method method, Class<?> type) {
-        AtomicOperation annotation = AnnotatedElementUtils.findMergedAnnotation(method, AtomicOperation.class);
-        return annotation == null || annotation.rollback().isEmpty()
-                ? List.of()
-                : RollbackMethod.Reader.named(annotation.rollback(), method, type);
-    }
-
-    private static List<String> expressions(Method method) {
-        List<String> texts = new ArrayList<>();
+    private static void registerAttributes(AnnotationAttributes attributes, ReflectionHints hints) {
+        Method method = attributes.method();
+        Class<?> type = attributes.targetClass();
         WithLock lock = AnnotatedElementUtils.findMergedAnnotation(method, WithLock.class);
         if (lock != null) {
-            texts.add(lock.key());
+            registerExpression(lock.key(), attributes, hints);
         }
         AtomicOperation operation = AnnotatedElementUtils.findMergedAnnotation(method, AtomicOperation.class);
         if (operation != null) {
-            texts.add(operation.id());
-            texts.add(operation.key());
+            new RollbackMethod.Finder(operation.rollback(), method, type)
+                    .named()
+                    .forEach(rollback -> registerCall(rollback, type, hints));
+            registerExpression(operation.id(), attributes, hints);
+            registerExpression(operation.key(), attributes, hints);
             Arrays.stream(operation.dependsOn())
                     .filter(entry -> entry.contains("#"))
-                    .forEach(texts::add);
+                    .forEach(entry -> registerExpression(entry, attributes, hints));
         }
-        return texts.stream().filter(text -> !text.isBlank()).toList();
+    }
+
+    private static void registerExpression(String text, AnnotationAttributes attributes, ReflectionHints hints) {
+        CallExpression expression = CallExpression.read("", "", text, attributes);
+        if (expression == null) {
+            return;
+        }
+        hints.registerType(CallRoot.class, MemberCategory.INVOKE_PUBLIC_METHODS);
+        for (PropertyPath.Read read : expression.reads()) {
+            hints.registerType(read.owner());
+            if (read.member() instanceof Method called) {
+                hints.registerMethod(called, ExecutableMode.INVOKE);
+            } else {
+                hints.registerField((Field) read.member());
+            }
+        }
+        registerBeans(expression.expression().getAST(), attributes.beans(), hints);
+    }
+
+    private static void registerBeans(SpelNode node, BeanFactory beans, ReflectionHints hints) {
+        if (node instanceof BeanReference) {
+            String name = node.toStringAST().replaceAll("^[@&]|'", "");
+            Class<?> type = beans.containsBean(name) ? beans.getType(name) : null;
+            if (type != null) {
+                hints.registerType(ClassUtils.getUserClass(type), MemberCategory.INVOKE_PUBLIC_METHODS);
+            }
+        }
+        for (int i = 0; i < node.getChildCount(); i++) {
+            registerBeans(node.getChild(i), beans, hints);
+        }
     }
 }

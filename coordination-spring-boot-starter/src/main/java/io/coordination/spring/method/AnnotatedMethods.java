@@ -4,7 +4,9 @@ import io.coordination.annotation.AtomicOperation;
 import io.coordination.annotation.CausalListener;
 import io.coordination.annotation.LeaderOnly;
 import io.coordination.annotation.WithLock;
-import io.coordination.spring.method.InvalidAnnotationException.Problem;
+import io.coordination.election.InstanceCoordinator;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.operation.AtomicOperationExecutor;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -15,11 +17,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.core.MethodClassKey;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -36,20 +40,26 @@ final class AnnotatedMethods {
             List.of(WithLock.class, AtomicOperation.class, LeaderOnly.class, CausalListener.class);
 
     private final Map<MethodClassKey, MethodCall> calls = new ConcurrentHashMap<>();
-    private final LockedMethod.Reader locks;
-    private final OperationMethod.Reader operations;
-    private final LeaderMethod.Reader leaders;
+    private final ConfigurableBeanFactory beans;
+    private final ConfiguredLocks configured;
     private final RunningTransaction transaction;
+    private final Supplier<DistributedLockManager> locks;
+    private final Supplier<AtomicOperationExecutor> executor;
+    private final Supplier<InstanceCoordinator> coordinator;
 
     AnnotatedMethods(
-            LockedMethod.Reader locks,
-            OperationMethod.Reader operations,
-            LeaderMethod.Reader leaders,
-            RunningTransaction transaction) {
-        this.locks = locks;
-        this.operations = operations;
-        this.leaders = leaders;
+            ConfigurableBeanFactory beans,
+            ConfiguredLocks configured,
+            RunningTransaction transaction,
+            Supplier<DistributedLockManager> locks,
+            Supplier<AtomicOperationExecutor> executor,
+            Supplier<InstanceCoordinator> coordinator) {
+        this.beans = beans;
+        this.configured = configured;
         this.transaction = transaction;
+        this.locks = locks;
+        this.executor = executor;
+        this.coordinator = coordinator;
     }
 
     /** @throws InvalidAnnotationException if the annotation is wrong. For beans that are known at start-up, that has stopped the application already. */
@@ -78,7 +88,7 @@ final class AnnotatedMethods {
         if (!problems.isEmpty()) {
             String place = MethodNames.inWords(method, targetClass);
             throw new InvalidAnnotationException(
-                    problems.stream().map(what -> new Problem(place, what)).toList());
+                    problems.stream().map(what -> place + ": " + what).toList());
         }
         return read.call(transaction);
     }
@@ -99,25 +109,22 @@ final class AnnotatedMethods {
         if (objection != null) {
             problems.add(objection + ".");
         }
-        List<String> ofLock = new ArrayList<>();
-        LockedMethod lock = withLock == null ? null : locks.read(withLock, method, targetClass, ofLock);
-        List<String> ofOperation = new ArrayList<>();
-        OperationMethod.Reader.Read operation =
-                atomic == null ? null : operations.read(atomic, method, targetClass, lock, ofOperation);
-        List<String> ofLeader = new ArrayList<>();
-        LeaderMethod leader = leaderOnly == null ? null : leaders.read(leaderOnly, method, targetClass, ofLeader);
+        var ofLock = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
+        LockedMethod lock = withLock == null ? null : LockedMethod.read(withLock, ofLock, configured, locks);
+        var ofOperation = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
+        OperationMethod operation = atomic == null ? null : OperationMethod.read(atomic, ofOperation, lock, executor);
+        var ofLeader = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
+        LeaderMethod leader = leaderOnly == null ? null : LeaderMethod.read(leaderOnly, ofLeader, coordinator);
 
         boolean several =
                 Stream.of(withLock, atomic, leaderOnly).filter(Objects::nonNull).count() > 1;
-        ofLock.forEach(what -> problems.add(several ? "@WithLock: " + what : what));
-        ofOperation.forEach(what -> problems.add(several ? "@AtomicOperation: " + what : what));
-        ofLeader.forEach(what -> problems.add(several ? "@LeaderOnly: " + what : what));
-        boolean right = problems.size() == before;
-        return new AnnotatedMethod(
-                right ? lock : null,
-                right && operation != null ? operation.method() : null,
-                right ? leader : null,
-                operation == null ? null : operation.declared());
+        ofLock.problems().forEach(what -> problems.add(several ? "@WithLock: " + what : what));
+        ofOperation.problems().forEach(what -> problems.add(several ? "@AtomicOperation: " + what : what));
+        ofLeader.problems().forEach(what -> problems.add(several ? "@LeaderOnly: " + what : what));
+        OperationGraph.Declaration declared = operation == null ? null : operation.declared();
+        return problems.size() == before
+                ? new AnnotatedMethod(lock, operation, leader, declared)
+                : new AnnotatedMethod(null, null, null, declared);
     }
 
     /** The annotation, merged with the annotations that carry it; null if there is none, or it contradicts itself. */

@@ -55,13 +55,13 @@ public final class AnnotatedMethodsConfiguration {
             ObjectProvider<DistributedLockManager> locks,
             ObjectProvider<AtomicOperationExecutor> operations,
             ObjectProvider<InstanceCoordinator> coordinators) {
-        AnnotationTexts texts = new AnnotationTexts(beans);
-        CallExpressions expressions = new CallExpressions(beans);
         return new AnnotatedMethods(
-                new LockedMethod.Reader(configured, texts, expressions, SingletonSupplier.of(locks::getObject)),
-                new OperationMethod.Reader(texts, expressions, SingletonSupplier.of(operations::getObject)),
-                new LeaderMethod.Reader(texts, SingletonSupplier.of(coordinators::getObject)),
-                transaction.getIfAvailable(() -> RunningTransaction.NONE));
+                beans,
+                configured,
+                transaction.getIfAvailable(() -> RunningTransaction.NONE),
+                SingletonSupplier.of(locks::getObject),
+                SingletonSupplier.of(operations::getObject),
+                SingletonSupplier.of(coordinators::getObject));
     }
 
     @Bean
@@ -71,8 +71,7 @@ public final class AnnotatedMethodsConfiguration {
             AnnotatedMethods methods,
             ConfiguredLocks configured,
             ObjectProvider<Inbox> inboxes) {
-        ListenerMethods listeners = new ListenerMethods(beans, new AnnotationTexts(beans), inboxes);
-        return new AnnotationValidator(beans, methods, configured, listeners);
+        return new AnnotationValidator(beans, methods, configured, new ListenerMethods(beans, inboxes));
     }
 
     @Configuration(proxyBeanMethods = false)

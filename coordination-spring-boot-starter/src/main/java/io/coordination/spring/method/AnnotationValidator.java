@@ -2,7 +2,6 @@ package io.coordination.spring.method;
 
 import io.coordination.annotation.CausalListener;
 import io.coordination.operation.AtomicOperationExecutor;
-import io.coordination.spring.method.InvalidAnnotationException.Problem;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +29,11 @@ final class AnnotationValidator implements SmartInitializingSingleton {
     private final AnnotatedMethods reader;
     private final ConfiguredLocks configured;
     private final ListenerMethods listeners;
-    private final InterceptionRules interception;
+    private final DefaultNames derived;
+    private final OperationGraph operations = new OperationGraph();
+    private final List<String> annotatedBeans = new ArrayList<>();
+    private final Set<String> names = new TreeSet<>();
+    private final List<String> problems = new ArrayList<>();
 
     AnnotationValidator(
             ConfigurableListableBeanFactory beans,
@@ -41,27 +44,20 @@ final class AnnotationValidator implements SmartInitializingSingleton {
         this.reader = reader;
         this.configured = configured;
         this.listeners = listeners;
-        this.interception = new InterceptionRules(beans);
+        this.derived = new DefaultNames(beans);
     }
 
     @Override
     public void afterSingletonsInstantiated() {
-        List<Problem> problems = new ArrayList<>();
-        Set<String> names = new TreeSet<>();
-        DefaultNames derived = new DefaultNames(beans);
-        OperationGraph operations = new OperationGraph();
-        DestructionOrder ends = new DestructionOrder(beans);
-        ends.executorsFirst();
         for (String beanName : beans.getBeanNamesForType(Object.class, true, false)) {
             Class<?> type = annotatedClass(beanName);
             if (type != null) {
-                check(beanName, type, names, derived, operations, ends, problems);
+                check(beanName, type);
             }
         }
+        DestructionOrder.register(beans, annotatedBeans);
         problems.addAll(operations.problems());
-        if (operations.firstPlace() != null) {
-            problems.addAll(problemsOfExecutors(operations.firstPlace()));
-        }
+        checkExecutors();
         if (!problems.isEmpty()) {
             throw new InvalidAnnotationException(problems);
         }
@@ -77,16 +73,17 @@ final class AnnotationValidator implements SmartInitializingSingleton {
     }
 
     /** Operations look up their executor at the first call. That is too late to report that there are several. */
-    private List<Problem> problemsOfExecutors(String place) {
+    private void checkExecutors() {
+        if (operations.firstPlace() == null) {
+            return;
+        }
         String[] executors = beans.getBeanNamesForType(AtomicOperationExecutor.class, true, false);
-        boolean isClear = executors.length < 2
-                || beans.getBeanProvider(AtomicOperationExecutor.class).getIfUnique() != null;
-        return isClear
-                ? List.of()
-                : List.of(new Problem(
-                        place,
-                        "it is not clear which executor runs it, and all other annotated operations: there are the beans "
-                                + String.join(", ", executors) + ". Mark one of them as @Primary."));
+        if (executors.length > 1
+                && beans.getBeanProvider(AtomicOperationExecutor.class).getIfUnique() == null) {
+            problems.add(operations.firstPlace()
+                    + ": it is not clear which executor runs it, and all other annotated operations: there are the beans "
+                    + String.join(", ", executors) + ". Mark one of them as @Primary.");
+        }
     }
 
     private @Nullable Class<?> annotatedClass(String beanName) {
@@ -111,24 +108,17 @@ final class AnnotationValidator implements SmartInitializingSingleton {
         return ClassUtils.getUserClass(type);
     }
 
-    private void check(
-            String beanName,
-            Class<?> type,
-            Set<String> names,
-            DefaultNames derived,
-            OperationGraph operations,
-            DestructionOrder ends,
-            List<Problem> problems) {
+    private void check(String beanName, Class<?> type) {
         Set<Method> methods = AnnotatedMethods.in(type);
-        if (methods.isEmpty() || Mocks.isMock(RollbackMethod.innermost(beans.getSingleton(beanName)))) {
+        if (methods.isEmpty() || Mocks.isMock(ProxyMethod.innermost(beans.getSingleton(beanName)))) {
             return;
         }
-        ends.first(beanName);
+        annotatedBeans.add(beanName);
         for (Method method : methods) {
             String place = "bean \"" + beanName + "\", " + MethodNames.inWords(method, type);
             List<String> found = new ArrayList<>();
             if (AnnotatedMethods.isIntercepted(method)) {
-                String objection = interception.objectionTo(method, type, beanName);
+                String objection = new InterceptionRules(beans).objectionTo(method, type, beanName);
                 if (objection != null) {
                     found.add(objection);
                 }
@@ -144,7 +134,7 @@ final class AnnotationValidator implements SmartInitializingSingleton {
             if (AnnotatedElementUtils.hasAnnotation(method, CausalListener.class)) {
                 listeners.read(beanName, type, method, place, found);
             }
-            found.forEach(what -> problems.add(new Problem(place, what)));
+            found.forEach(what -> problems.add(place + ": " + what));
         }
     }
 }

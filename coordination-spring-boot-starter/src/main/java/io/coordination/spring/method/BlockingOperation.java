@@ -5,6 +5,7 @@ import io.coordination.operation.OperationContext;
 import io.coordination.operation.OperationHandle;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +57,7 @@ record BlockingOperation(OperationMethod method, RunningTransaction transaction)
 
     private OperationHandle<@Nullable Object> start(Operation<@Nullable Object> operation, OperationCall call)
             throws InterruptedException {
-        return method.executor().get().start(method.describe(operation, call.invocation(), RollbackEnd::of));
+        return method.executor().get().start(method.describe(operation, call.invocation(), UnaryOperator.identity()));
     }
 
     @SuppressWarnings("unchecked")

@@ -4,8 +4,11 @@ import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.context.expression.BeanFactoryResolver;
 import org.springframework.expression.BeanResolver;
 import org.springframework.expression.ConstructorResolver;
 import org.springframework.expression.EvaluationContext;
@@ -23,16 +26,25 @@ import org.springframework.expression.spel.support.StandardEvaluationContext;
  * The context in which an expression is evaluated for one call. Only the arguments and the root object are its own: a context of Spring, which copies them into a
  * map for each call, would cost more than the lock.
  */
-final class CallContext implements EvaluationContext {
+record CallContext(EvaluationContext shared, Map<String, Integer> positions, MethodInvocation call, TypedValue root)
+        implements EvaluationContext {
 
-    private final Shared shared;
-    private final @Nullable Object[] arguments;
-    private final TypedValue root;
-
-    private CallContext(Shared shared, MethodInvocation invocation) {
-        this.shared = shared;
-        this.arguments = invocation.getArguments();
-        this.root = new TypedValue(new CallRoot(shared.method, invocation.getThis(), arguments));
+    /** Arguments are called {@code #p0} and {@code #a0}, and by their names if these are known. Safe for any thread. */
+    static Function<MethodInvocation, EvaluationContext> forCallsOf(
+            Method method, @Nullable String @Nullable [] names, BeanFactory beans, TypeConverter texts) {
+        Map<String, Integer> positions = new HashMap<>();
+        for (int i = 0; i < method.getParameterCount(); i++) {
+            positions.put("p" + i, i);
+            positions.put("a" + i, i);
+            if (names != null && names[i] != null) {
+                positions.put(names[i], i);
+            }
+        }
+        StandardEvaluationContext shared = new StandardEvaluationContext();
+        shared.setBeanResolver(new BeanFactoryResolver(beans));
+        shared.setTypeConverter(texts);
+        return call -> new CallContext(
+                shared, positions, call, new TypedValue(new CallRoot(method, call.getThis(), call.getArguments())));
     }
 
     @Override
@@ -42,8 +54,8 @@ final class CallContext implements EvaluationContext {
 
     @Override
     public @Nullable Object lookupVariable(String name) {
-        Integer position = shared.positions.get(name);
-        return position == null ? null : arguments[position];
+        Integer position = positions.get(name);
+        return position == null ? null : call.getArguments()[position];
     }
 
     @Override
@@ -54,73 +66,46 @@ final class CallContext implements EvaluationContext {
 
     @Override
     public List<PropertyAccessor> getPropertyAccessors() {
-        return shared.rest.getPropertyAccessors();
+        return shared.getPropertyAccessors();
     }
 
     @Override
     public List<IndexAccessor> getIndexAccessors() {
-        return shared.rest.getIndexAccessors();
+        return shared.getIndexAccessors();
     }
 
     @Override
     public List<ConstructorResolver> getConstructorResolvers() {
-        return shared.rest.getConstructorResolvers();
+        return shared.getConstructorResolvers();
     }
 
     @Override
     public List<MethodResolver> getMethodResolvers() {
-        return shared.rest.getMethodResolvers();
+        return shared.getMethodResolvers();
     }
 
     @Override
     public @Nullable BeanResolver getBeanResolver() {
-        return shared.rest.getBeanResolver();
+        return shared.getBeanResolver();
     }
 
     @Override
     public TypeLocator getTypeLocator() {
-        return shared.rest.getTypeLocator();
+        return shared.getTypeLocator();
     }
 
     @Override
     public TypeConverter getTypeConverter() {
-        return shared.rest.getTypeConverter();
+        return shared.getTypeConverter();
     }
 
     @Override
     public TypeComparator getTypeComparator() {
-        return shared.rest.getTypeComparator();
+        return shared.getTypeComparator();
     }
 
     @Override
     public OperatorOverloader getOperatorOverloader() {
-        return shared.rest.getOperatorOverloader();
-    }
-
-    /** The part that all calls of a method share. Safe for any thread. */
-    static final class Shared {
-
-        private final Method method;
-        private final Map<String, Integer> positions = new HashMap<>();
-        private final StandardEvaluationContext rest = new StandardEvaluationContext();
-
-        /** Arguments are called {@code #p0} and {@code #a0}, and by their names if these are known. */
-        Shared(Method method, @Nullable String @Nullable [] names, BeanResolver beans, TypeConverter texts) {
-            this.method = method;
-            for (int i = 0; i < method.getParameterCount(); i++) {
-                positions.put("p" + i, i);
-                positions.put("a" + i, i);
-                String name = names == null ? null : names[i];
-                if (name != null) {
-                    positions.put(name, i);
-                }
-            }
-            rest.setBeanResolver(beans);
-            rest.setTypeConverter(texts);
-        }
-
-        CallContext of(MethodInvocation invocation) {
-            return new CallContext(this, invocation);
-        }
+        return shared.getOperatorOverloader();
     }
 }

@@ -1,50 +1,83 @@
 package io.coordination.spring.method;
 
-import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
+import org.springframework.core.NativeDetector;
 import org.springframework.core.convert.ConversionService;
-import org.springframework.expression.BeanResolver;
+import org.springframework.core.convert.support.DefaultConversionService;
+import org.springframework.expression.EvaluationContext;
+import org.springframework.expression.ParseException;
+import org.springframework.expression.spel.SpelCompilerMode;
+import org.springframework.expression.spel.SpelParserConfiguration;
 import org.springframework.expression.spel.standard.SpelExpression;
+import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.util.ObjectUtils;
 
-/** An expression over the calls of a method. Its values are data, and never read as expressions. */
-final class CallExpression {
+/**
+ * An expression over the calls of a method. Its values are data, and never read as expressions.
+ *
+ * @param reads the properties and methods that it reads, as far as declared types tell
+ */
+record CallExpression(
+        ExpressionText written,
+        SpelExpression expression,
+        List<PropertyPath.Read> reads,
+        KeyText keyText,
+        Function<MethodInvocation, EvaluationContext> context) {
 
-    private final ExpressionText written;
-    private final SpelExpression expression;
-    private final Method method;
-    private final CallContext.Shared context;
-    private final KeyText texts;
+    /**
+     * Parses and checks an attribute. Null if it is blank, or cannot be parsed.
+     *
+     * @param owner the lock or operation, for error messages
+     */
+    static @Nullable CallExpression read(String attribute, String owner, String text, AnnotationAttributes attributes) {
+        ExpressionText written = new ExpressionText(attribute, owner, text, attributes.method());
+        SpelExpression expression = text.isBlank() ? null : parse(written, attributes);
+        if (expression == null) {
+            return null;
+        }
+        @Nullable String @Nullable [] names = attributes.parameterNames();
+        var rules = new CallExpressionRules(written, attributes.targetClass(), names);
+        rules.check(expression, attributes.problems());
+        ConversionService conversion = attributes.beans().getConversionService();
+        var keyText =
+                new KeyText(written, conversion == null ? DefaultConversionService.getSharedInstance() : conversion);
+        var context = CallContext.forCallsOf(attributes.method(), names, attributes.beans(), keyText);
+        return new CallExpression(written, expression, rules.reads, keyText, context);
+    }
 
-    CallExpression(
-            ExpressionText written,
-            SpelExpression expression,
-            Method method,
-            @Nullable String @Nullable [] names,
-            BeanResolver beans,
-            ConversionService conversion) {
-        this.written = written;
-        this.expression = expression;
-        this.method = method;
-        this.texts = new KeyText(written, method, conversion);
-        this.context = new CallContext.Shared(method, names, beans, texts);
+    private static @Nullable SpelExpression parse(ExpressionText written, AnnotationAttributes attributes) {
+        List<String> problems = attributes.problems();
+        int before = problems.size();
+        String text = attributes.fillIn(written.attribute(), written.text());
+        // A native image cannot load the classes of the SpEL compiler, and throws an Error
+        SpelCompilerMode compiler = NativeDetector.inNativeImage() ? SpelCompilerMode.OFF : SpelCompilerMode.MIXED;
+        var configuration =
+                new SpelParserConfiguration(compiler, attributes.beans().getBeanClassLoader());
+        try {
+            return problems.size() > before ? null : new SpelExpressionParser(configuration).parseRaw(text);
+        } catch (ParseException | IllegalStateException unreadable) {
+            problems.add(written + " is not a SpEL expression: " + unreadable.getMessage()
+                    + ". Write #argument.property, or a constant in single quotes.");
+            return null;
+        }
     }
 
     /** For an expression with a single value. */
     String text(MethodInvocation invocation) {
-        return textOf(expression.getValue(context.of(invocation)));
+        return textOf(expression.getValue(context.apply(invocation)));
     }
 
     /** For an expression with any number of values. */
     List<String> texts(MethodInvocation invocation) {
-        Object value = expression.getValue(context.of(invocation));
+        Object value = expression.getValue(context.apply(invocation));
         if (value instanceof Optional<?> optional) {
             return optional.map(this::textOf).stream().toList();
         }
@@ -61,18 +94,18 @@ final class CallExpression {
     private String textOf(@Nullable Object result) {
         Object value = ObjectUtils.unwrapOptional(result);
         if (value == null) {
-            throw written.refused("is null", method);
+            throw written.refused("is null");
         }
         Class<?> type = value.getClass();
         if (type.isArray() || value instanceof Collection || value instanceof Map) {
-            throw written.refused("is a " + type.getSimpleName() + ", not a single value", method);
+            throw written.refused("is a " + type.getSimpleName() + ", not a single value");
         }
-        String text = texts.of(value);
+        String text = keyText.of(value);
         if (text == null || text.isBlank()) {
-            throw written.refused("is blank", method);
+            throw written.refused("is blank");
         }
         if (!BeanUtils.isSimpleValueType(type) && text.equals(ObjectUtils.identityToString(value))) {
-            throw written.refused("is a " + type.getSimpleName() + ", which has no text of its own", method);
+            throw written.refused("is a " + type.getSimpleName() + ", which has no text of its own");
         }
         return text;
     }

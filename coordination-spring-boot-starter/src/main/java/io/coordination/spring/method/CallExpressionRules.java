@@ -31,17 +31,19 @@ final class CallExpressionRules {
 
     private static final Set<String> ROOT = Set.of("method", "methodName", "target", "args");
 
+    /** The properties and methods that the checked expression reads, as far as declared types tell. */
+    final List<PropertyPath.Read> reads = new ArrayList<>();
+
     private final ExpressionText written;
     private final boolean namesAreMissing;
     private final Map<String, ResolvableType> named = new LinkedHashMap<>();
     private final Map<String, ResolvableType> numbered = new LinkedHashMap<>();
     private final List<String> found = new ArrayList<>();
-    private final List<PropertyPath.Read> reads = new ArrayList<>();
     private final List<String> missingSteps = new ArrayList<>();
     private boolean refersToSomething;
 
-    CallExpressionRules(
-            ExpressionText written, Method method, Class<?> targetClass, @Nullable String @Nullable [] names) {
+    CallExpressionRules(ExpressionText written, Class<?> targetClass, @Nullable String @Nullable [] names) {
+        Method method = written.method();
         this.written = written;
         this.namesAreMissing = names == null && method.getParameterCount() > 0;
         for (int i = 0; i < method.getParameterCount(); i++) {
@@ -57,7 +59,7 @@ final class CallExpressionRules {
     void check(SpelExpression expression, List<String> problems) {
         SpelNode root = expression.getAST();
         visit(root, true);
-        if (found.isEmpty() && !refersToSomething && !isConstant(root)) {
+        if (found.isEmpty() && !refersToSomething && !(root instanceof Literal)) {
             found.add("computes the same for every call: it is SpEL, not text");
         }
         missingSteps.forEach(what -> problems.add(written + " " + what + "."));
@@ -67,15 +69,6 @@ final class CallExpressionRules {
                     + written.text().replace("'", "")
                     + "'\".");
         }
-    }
-
-    /** The properties and methods that the checked expression reads, as far as declared types tell. */
-    List<PropertyPath.Read> reads() {
-        return reads;
-    }
-
-    private static boolean isConstant(SpelNode node) {
-        return node instanceof Literal;
     }
 
     /** @param onRoot whether a bare name is a property of the root object */

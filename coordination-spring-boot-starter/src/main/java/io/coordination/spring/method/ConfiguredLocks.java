@@ -16,7 +16,7 @@ public record ConfiguredLocks(LockSettings all, Map<String, LockSettings> names)
         names = Map.copyOf(names);
     }
 
-    /** Of one component: Spring looks for beans by their hash while it starts, and that of a large record takes long to link. */
+    /** Uses one component only: Spring looks for beans by their hash while it starts, and that of a large record takes long to link. */
     @Override
     public int hashCode() {
         return names.keySet().hashCode();

@@ -40,7 +40,7 @@ final class DefaultNames {
 
     /** Adds a problem if one bean keeps the other from running, and warns if it only makes it wait. */
     void check(AnnotatedMethod read, Method method, String beanName, String place, List<String> problems) {
-        User user = new User(beanName, RollbackMethod.innermost(beans.getSingleton(beanName)), place);
+        User user = new User(beanName, ProxyMethod.innermost(beans.getSingleton(beanName)), place);
         LockedMethod lock = read.lock();
         if (lock != null && merged(method, WithLock.class).name().isEmpty()) {
             User other = other(locks, lock.name(), user);

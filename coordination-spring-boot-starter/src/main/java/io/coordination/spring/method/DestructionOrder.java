@@ -2,9 +2,9 @@ package io.coordination.spring.method;
 
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.stream.Stream;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
@@ -13,22 +13,15 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
  */
 final class DestructionOrder {
 
-    private final ConfigurableListableBeanFactory beans;
-    private final List<String> last;
+    private DestructionOrder() {}
 
-    DestructionOrder(ConfigurableListableBeanFactory beans) {
-        this.beans = beans;
-        this.last = Stream.of(DistributedLockManager.class, AtomicOperationExecutor.class)
-                .flatMap(type -> Stream.of(beans.getBeanNamesForType(type, false, false)))
-                .toList();
-    }
-
-    /** Destroys this bean first, with the beans that depend on it. */
-    void first(String beanName) {
-        last.forEach(each -> beans.registerDependentBean(each, beanName));
-    }
-
-    void executorsFirst() {
-        Stream.of(beans.getBeanNamesForType(Executor.class, false, false)).forEach(this::first);
+    static void register(ConfigurableListableBeanFactory beans, List<String> annotatedBeans) {
+        List<String> users = new ArrayList<>(List.of(beans.getBeanNamesForType(Executor.class, false, false)));
+        users.addAll(annotatedBeans);
+        for (Class<?> type : List.of(DistributedLockManager.class, AtomicOperationExecutor.class)) {
+            for (String used : beans.getBeanNamesForType(type, false, false)) {
+                users.forEach(user -> beans.registerDependentBean(used, user));
+            }
+        }
     }
 }

@@ -7,20 +7,12 @@ import java.lang.reflect.Method;
  *
  * @param owner the lock or operation, for error messages
  */
-record ExpressionText(String attribute, String owner, String text) {
-
-    static ExpressionText ofLock(String attribute, String name, String text) {
-        return new ExpressionText(attribute, "lock \"" + name + "\"", text);
-    }
-
-    static ExpressionText ofOperation(String attribute, String name, String text) {
-        return new ExpressionText(attribute, "operation \"" + name + "\"", text);
-    }
+record ExpressionText(String attribute, String owner, String text, Method method) {
 
     /** The call fails: one shared value for all such calls would be slow, or would hide a mistake. */
-    IllegalArgumentException refused(String what, Method method) {
+    IllegalArgumentException refused(String what) {
         return new IllegalArgumentException("The " + attribute + " \"" + text + "\" of the " + owner + " " + what
-                + " for this call of " + MethodNames.inWords(method, method.getDeclaringClass())
+                + " for this call of " + MethodNames.inWords(method)
                 + ". It must be a value that tells one from another, such as an id.");
     }
 

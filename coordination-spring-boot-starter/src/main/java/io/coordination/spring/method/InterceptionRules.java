@@ -1,5 +1,6 @@
 package io.coordination.spring.method;
 
+import java.io.Closeable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -97,7 +98,7 @@ record InterceptionRules(ConfigurableListableBeanFactory beans) {
                 && type != InitializingBean.class
                 && type != DisposableBean.class
                 && type != AutoCloseable.class
-                && type != java.io.Closeable.class
+                && type != Closeable.class
                 && !Aware.class.isAssignableFrom(type);
     }
 }

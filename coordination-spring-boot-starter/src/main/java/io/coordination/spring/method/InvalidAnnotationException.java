@@ -12,20 +12,12 @@ public final class InvalidAnnotationException extends CoordinationException {
 
     private static final long serialVersionUID = 1L;
 
-    /** @param place the bean and the method */
-    record Problem(String place, String what) {
-
-        @Override
-        public String toString() {
-            return place + ": " + what;
-        }
-    }
-
-    InvalidAnnotationException(List<Problem> problems) {
+    /** @param problems each with its bean and method */
+    InvalidAnnotationException(List<String> problems) {
         super(inWords(problems), null);
     }
 
-    private static String inWords(List<Problem> problems) {
+    private static String inWords(List<String> problems) {
         String heading = problems.size() == 1
                 ? "The annotation of a method cannot work:"
                 : problems.size() + " annotations of methods cannot work:";

@@ -1,7 +1,6 @@
 package io.coordination.spring.method;
 
 import java.lang.reflect.AnnotatedElement;
-import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -31,14 +30,12 @@ final class KeyText implements TypeConverter {
     private static final SpelExpressionParser PROPERTIES = new SpelExpressionParser();
 
     private final ExpressionText written;
-    private final Method method;
     private final ConversionService conversion;
     private final TypeConverter standard = new StandardTypeConverter();
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-    KeyText(ExpressionText written, Method method, ConversionService conversion) {
+    KeyText(ExpressionText written, ConversionService conversion) {
         this.written = written;
-        this.method = method;
         this.conversion = conversion;
     }
 
@@ -88,7 +85,7 @@ final class KeyText implements TypeConverter {
                             : "{} of {} takes the whole text of an object, and each change of it is another lock."
                                     + " Write \"{}\" if the id is enough.",
                     written,
-                    MethodNames.inWords(method, method.getDeclaringClass()),
+                    MethodNames.inWords(written.method()),
                     path);
         }
         return id.isDeclared()
@@ -102,7 +99,7 @@ final class KeyText implements TypeConverter {
         Object id = PROPERTIES.parseRaw(property).getValue(entity);
         String text = id == null ? null : of(id);
         if (text == null) {
-            throw written.refused("has no " + property, method);
+            throw written.refused("has no " + property);
         }
         return text;
     }

@@ -21,14 +21,12 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 final class ListenerMethods {
 
     private final ConfigurableListableBeanFactory beans;
-    private final AnnotationTexts texts;
     private final ObjectProvider<Inbox> inboxes;
     private final List<Subscriber<?>> found = new ArrayList<>();
     private @Nullable Map<String, String> places;
 
-    ListenerMethods(ConfigurableListableBeanFactory beans, AnnotationTexts texts, ObjectProvider<Inbox> inboxes) {
+    ListenerMethods(ConfigurableListableBeanFactory beans, ObjectProvider<Inbox> inboxes) {
         this.beans = beans;
-        this.texts = texts;
         this.inboxes = inboxes;
     }
 
@@ -85,7 +83,7 @@ final class ListenerMethods {
             return null;
         }
         ListenerParameters parameters = ListenerParameters.read(method, targetClass, problems);
-        AnnotationAttributes attributes = new AnnotationAttributes(texts, problems);
+        AnnotationAttributes attributes = new AnnotationAttributes(beans, method, targetClass, problems);
         SubscriberOptions options = options(annotation, attributes, problems);
         String topic = attributes.text("topic", annotation.topic());
         String name = annotation.name().isEmpty()
@@ -94,19 +92,9 @@ final class ListenerMethods {
         if (parameters == null || problems.size() > before) {
             return null;
         }
-        try {
-            return new Subscriber<>(
-                    name,
-                    topic,
-                    parameters.payload(),
-                    new ListenerMethod(beans, beanName, method, parameters),
-                    options,
-                    null,
-                    null);
-        } catch (IllegalArgumentException invalid) {
-            problems.add(String.valueOf(invalid.getMessage()));
-            return null;
-        }
+        ListenerMethod handler = new ListenerMethod(beans, beanName, method, parameters);
+        return attributes.create(
+                "", () -> new Subscriber<>(name, topic, parameters.payload(), handler, options, null, null));
     }
 
     private SubscriberOptions options(

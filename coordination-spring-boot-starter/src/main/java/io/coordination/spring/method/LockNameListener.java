@@ -7,10 +7,6 @@ package io.coordination.spring.method;
 @FunctionalInterface
 public interface LockNameListener {
 
-    /**
-     * There is a method under the lock of this name.
-     *
-     * @param name as in meters and properties
-     */
+    /** An annotated method uses the lock of this name, as it is written in meters and properties. */
     void lockNamed(String name);
 }

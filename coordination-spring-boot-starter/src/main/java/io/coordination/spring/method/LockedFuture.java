@@ -27,7 +27,7 @@ final class LockedFuture<T extends @Nullable Object> extends CompletableFuture<T
         return future;
     }
 
-    /** Releases the lease even if the work ignores the cancellation. */
+    /** Releases the lease even if the work ignores the cancellation. Cancelling a dependent stage ends neither. */
     @Override
     public boolean cancel(boolean mayInterruptIfRunning) {
         lease.close();
@@ -55,11 +55,5 @@ final class LockedFuture<T extends @Nullable Object> extends CompletableFuture<T
         } else {
             complete(value);
         }
-    }
-
-    /** Dependent stages are plain futures: cancelling them ends neither the work nor the lease. */
-    @Override
-    public <U> CompletableFuture<U> newIncompleteFuture() {
-        return new CompletableFuture<>();
     }
 }

@@ -12,10 +12,10 @@ import io.coordination.lock.Resource;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInvocation;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -67,108 +67,78 @@ record LockedMethod(
         return isSkipped;
     }
 
-    /** Reads {@code @WithLock}. */
-    record Reader(
+    /** The result must not be used if {@code attributes} has problems afterwards. */
+    static LockedMethod read(
+            WithLock annotation,
+            AnnotationAttributes attributes,
             ConfiguredLocks configured,
-            AnnotationTexts texts,
-            CallExpressions expressions,
             Supplier<DistributedLockManager> locks) {
+        Method method = attributes.method();
+        attributes.checkName(annotation.name());
+        String name =
+                annotation.name().isEmpty() ? MethodNames.name(method) : attributes.resolve("name", annotation.name());
+        Function<MethodInvocation, Resource> key = key(annotation, name, attributes);
+        LockSettings settings = configured.settings(name, settings(annotation, attributes));
+        LockOptions options = attributes.create(
+                "the settings of coordination.locks for \"" + name + "\": ",
+                () -> settings.over(LockOptions.defaults()));
+        LockedMethod read = new LockedMethod(
+                method,
+                name,
+                key,
+                Objects.requireNonNullElse(options, LockOptions.defaults()),
+                Objects.requireNonNullElse(settings.whenBusy(), WhenBusy.FAIL),
+                Objects.requireNonNullElse(settings.onStoreFailure(), OnStoreFailure.FAIL),
+                ReturnType.of(method, attributes.targetClass()),
+                locks);
+        read.checkPolicies(attributes.problems());
+        return read;
+    }
 
-        /** Null if something is wrong, which is added to {@code problems}. */
-        @Nullable
-        LockedMethod read(WithLock annotation, Method method, Class<?> targetClass, List<String> problems) {
-            int before = problems.size();
-            String name = name(annotation, method, problems);
-            Function<MethodInvocation, Resource> key = key(annotation, name, method, targetClass, problems);
-            AnnotationAttributes attributes = new AnnotationAttributes(texts, problems);
-            LockSettings settings = configured.settings(name, settings(annotation, attributes));
-            LockOptions options = options(name, settings, problems);
-            WhenBusy whenBusy = settings.whenBusy() == null ? WhenBusy.FAIL : settings.whenBusy();
-            OnStoreFailure onStoreFailure =
-                    settings.onStoreFailure() == null ? OnStoreFailure.FAIL : settings.onStoreFailure();
-            ReturnType result = ReturnType.of(method, targetClass);
-            if (!result.canSkip() && ReturnType.objectionTo(method) == null) {
-                checkSkips("whenBusy", whenBusy == WhenBusy.SKIP, method, problems);
-                checkSkips("onStoreFailure", onStoreFailure == OnStoreFailure.SKIP, method, problems);
-            }
-            if (onStoreFailure == OnStoreFailure.PROCEED && !mayProceed(method, result)) {
-                problems.add(
-                        "onStoreFailure: an operation, a Mono or a Flux does not run without its lock. Set onStoreFailure to"
-                                + " FAIL or SKIP on the method.");
-            }
-            if (key == null || problems.size() > before) {
-                return null;
-            }
-            return new LockedMethod(method, name, key, options, whenBusy, onStoreFailure, result, locks);
+    private static Function<MethodInvocation, Resource> key(
+            WithLock annotation, String name, AnnotationAttributes attributes) {
+        Resource single = attributes.create("", () -> Resource.named(name));
+        CallExpression key = CallExpression.read("key", "lock \"" + name + "\"", annotation.key(), attributes);
+        return key == null
+                ? invocation -> Objects.requireNonNull(single)
+                : invocation -> Resource.of(name, key.text(invocation));
+    }
+
+    private static LockSettings settings(WithLock annotation, AnnotationAttributes attributes) {
+        LockOptions any = LockOptions.defaults();
+        return new LockSettings(
+                attributes.duration("lease", annotation.lease(), any::withLease),
+                attributes.duration("waitAtMost", annotation.waitAtMost(), any::withWaitAtMost),
+                attributes.duration("retryInterval", annotation.retryInterval(), any::withRetryInterval),
+                attributes.number("maxRetries", annotation.maxRetries(), any::withMaxRetries),
+                attributes.duration("maximumHold", annotation.maximumHold(), any::withMaximumHold),
+                attributes.single("onLost", annotation.onLost()),
+                attributes.single("renew", annotation.renew()),
+                attributes.duration("minimumHold", annotation.minimumHold(), any::withMinimumHold),
+                attributes.single("whenBusy", annotation.whenBusy()),
+                attributes.single("onStoreFailure", annotation.onStoreFailure()));
+    }
+
+    private void checkPolicies(List<String> problems) {
+        if (skips()) {
+            checkCanSkip("whenBusy", problems);
         }
-
-        private static LockSettings settings(WithLock annotation, AnnotationAttributes attributes) {
-            LockOptions any = LockOptions.defaults();
-            return new LockSettings(
-                    attributes.duration("lease", annotation.lease(), any::withLease),
-                    attributes.duration("waitAtMost", annotation.waitAtMost(), any::withWaitAtMost),
-                    attributes.duration("retryInterval", annotation.retryInterval(), any::withRetryInterval),
-                    attributes.number("maxRetries", annotation.maxRetries(), any::withMaxRetries),
-                    attributes.duration("maximumHold", annotation.maximumHold(), any::withMaximumHold),
-                    attributes.single("onLost", annotation.onLost()),
-                    attributes.single("renew", annotation.renew()),
-                    attributes.duration("minimumHold", annotation.minimumHold(), any::withMinimumHold),
-                    attributes.single("whenBusy", annotation.whenBusy()),
-                    attributes.single("onStoreFailure", annotation.onStoreFailure()));
+        if (onStoreFailure == OnStoreFailure.SKIP) {
+            checkCanSkip("onStoreFailure", problems);
         }
-
-        private static void checkSkips(String attribute, boolean skips, Method method, List<String> problems) {
-            if (skips) {
-                problems.add("a skipped call has no value for its return type, which is "
-                        + method.getReturnType().getSimpleName()
-                        + ". Return void, Optional, Mono, Flux, or a CompletionStage of Void or Optional, or set "
-                        + attribute
-                        + " to FAIL on the method.");
-            }
+        if (onStoreFailure == OnStoreFailure.PROCEED
+                && (result.isPublisher() || AnnotatedElementUtils.hasAnnotation(method, AtomicOperation.class))) {
+            problems.add("onStoreFailure: an operation, a Mono or a Flux does not run without its lock."
+                    + " Set onStoreFailure to FAIL or SKIP on the method.");
         }
+    }
 
-        private static boolean mayProceed(Method method, ReturnType result) {
-            return result != ReturnType.MONO
-                    && result != ReturnType.FLUX
-                    && !AnnotatedElementUtils.hasAnnotation(method, AtomicOperation.class);
-        }
-
-        private @Nullable Function<MethodInvocation, Resource> key(
-                WithLock annotation, String name, Method method, Class<?> targetClass, List<String> problems) {
-            Resource single = resource(name, problems);
-            if (annotation.key().isBlank()) {
-                return invocation -> single;
-            }
-            CallExpression key = expressions.read(
-                    ExpressionText.ofLock("key", name, annotation.key()), method, targetClass, problems);
-            return key == null ? null : invocation -> Resource.of(name, key.text(invocation));
-        }
-
-        private String name(WithLock annotation, Method method, List<String> problems) {
-            if (annotation.name().isEmpty()) {
-                return MethodNames.name(method);
-            }
-            expressions.checkName(annotation.name(), method, problems);
-            return texts.resolve("name", annotation.name(), problems);
-        }
-
-        /** A bad name is added to {@code problems}. */
-        private static Resource resource(String name, List<String> problems) {
-            try {
-                return Resource.named(name);
-            } catch (IllegalArgumentException invalid) {
-                problems.add(String.valueOf(invalid.getMessage()));
-                return Resource.named("invalid");
-            }
-        }
-
-        private static LockOptions options(String name, LockSettings settings, List<String> problems) {
-            try {
-                return settings.over(LockOptions.defaults());
-            } catch (IllegalArgumentException invalid) {
-                problems.add("the settings of coordination.locks for \"" + name + "\": " + invalid.getMessage());
-                return LockOptions.defaults();
-            }
+    private void checkCanSkip(String attribute, List<String> problems) {
+        if (!result.canSkip() && ReturnType.objectionTo(method) == null) {
+            problems.add("a skipped call has no value for its return type, which is "
+                    + method.getReturnType().getSimpleName()
+                    + ". Return void, Optional, Mono, Flux, or a CompletionStage of Void or Optional, or set "
+                    + attribute + " to FAIL on the method.");
         }
     }
 }

@@ -15,6 +15,10 @@ final class MethodNames {
         return ClassUtils.getUserClass(method.getDeclaringClass()).getSimpleName() + "." + method.getName();
     }
 
+    static String inWords(Method method) {
+        return inWords(method, method.getDeclaringClass());
+    }
+
     static String inWords(Method method, Class<?> targetClass) {
         Class<?> named = ProxyMethod.isForInterfaces(targetClass)
                 ? method.getDeclaringClass()

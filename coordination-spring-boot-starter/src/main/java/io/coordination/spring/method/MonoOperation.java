@@ -5,9 +5,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.ProxyMethodInvocation;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
-import reactor.core.publisher.MonoSink;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
@@ -16,25 +16,19 @@ record MonoOperation(OperationMethod method) implements MethodCall {
 
     @Override
     public Object run(MethodInvocation invocation) {
-        OperationCall call = new OperationCall(method, invocation);
-        return Mono.deferContextual(context -> Mono.create(sink -> subscribe(call, context, sink)));
-    }
-
-    private void subscribe(OperationCall described, ContextView surroundings, MonoSink<Object> sink) {
-        OperationCall call = new OperationCall(method, described.invocation());
-        SubscriptionTurn turn = new SubscriptionTurn(method, call, surroundings);
-        sink.onCancel(turn::cancel);
-        turn.give(
-                context -> work(call, turn, surroundings, context),
-                operation -> operation,
-                (value, failure) -> tell(sink, call, value, failure));
+        MethodInvocation call = ((ProxyMethodInvocation) invocation).invocableClone();
+        return Mono.deferContextual(surroundings -> Mono.create(sink -> {
+            SubscriptionTurn turn = new SubscriptionTurn(method, call, surroundings);
+            sink.onCancel(turn::cancel);
+            turn.submit(sink, context -> work(turn, surroundings, context));
+        }));
     }
 
     /** Subscribes to the Mono of the method. A cancelled operation unsubscribes before its body counts as ended. */
     private static CompletionStage<@Nullable Object> work(
-            OperationCall call, SubscriptionTurn turn, ContextView surroundings, OperationContext context) {
+            SubscriptionTurn turn, ContextView surroundings, OperationContext context) {
         CompletableFuture<@Nullable Object> end = new CompletableFuture<>();
-        Disposable subscription = Mono.from(PublisherOfCall.of(call.invocation()))
+        Disposable subscription = Mono.from(turn.proceed())
                 .contextWrite(inside -> turn.within(inside, context))
                 .subscribe(
                         end::complete, end::completeExceptionally, () -> end.complete(null), Context.of(surroundings));
@@ -43,16 +37,5 @@ record MonoOperation(OperationMethod method) implements MethodCall {
             end.completeExceptionally(SubscriptionTurn.cancellation(context));
         });
         return end;
-    }
-
-    private static void tell(
-            MonoSink<Object> sink, OperationCall call, @Nullable Object value, @Nullable Throwable failure) {
-        if (failure == null) {
-            sink.success(value);
-        } else if (call.isSkippedBy(failure)) {
-            sink.success();
-        } else {
-            sink.error(failure);
-        }
     }
 }

@@ -24,20 +24,15 @@ final class OperationCall {
         return invocation;
     }
 
-    /** Calls the method in the turn of the operation. An invocation can proceed only once, and operations are retried: so it proceeds with a clone. */
-    @Nullable
-    Object proceed() throws Exception {
-        begun = true;
-        return MethodCall.PROCEED.call(invocation.invocableClone());
-    }
-
-    /** As {@link #proceed()}; keeps the lease until the surrounding transaction has ended, if there is one. */
+    /** Calls the method in the turn of the operation. A transaction of the caller keeps the lease until it has ended. */
     @Nullable
     Object proceed(OperationContext context, RunningTransaction transaction) throws Exception {
         if (method.lock() != null && context.attempt() == 1) {
             context.lease().ifPresent(transaction::keepsToo);
         }
-        return proceed();
+        begun = true;
+        // An invocation can proceed only once, and operations are retried
+        return MethodCall.PROCEED.call(invocation.invocableClone());
     }
 
     /** The exception for a caller whose thread was interrupted while it waited. */

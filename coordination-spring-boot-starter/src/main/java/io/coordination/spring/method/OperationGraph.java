@@ -1,6 +1,5 @@
 package io.coordination.spring.method;
 
-import io.coordination.spring.method.InvalidAnnotationException.Problem;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -18,12 +17,7 @@ final class OperationGraph {
      * @param hasId whether its id is given by an expression
      * @param dependsOn names of the annotated operations that come first
      */
-    record Declaration(String name, boolean hasId, List<String> dependsOn) {
-
-        Declaration {
-            dependsOn = List.copyOf(dependsOn);
-        }
-    }
+    record Declaration(String name, boolean hasId, List<String> dependsOn) {}
 
     private record Declared(String place, Declaration operation) {}
 
@@ -42,13 +36,13 @@ final class OperationGraph {
         return all.isEmpty() ? null : all.get(0).place();
     }
 
-    List<Problem> problems() {
-        List<Problem> problems = new ArrayList<>();
+    List<String> problems() {
+        List<String> problems = new ArrayList<>();
         for (Declared declared : all) {
             for (String first : declared.operation().dependsOn()) {
                 String objection = objection(declared.operation(), first);
                 if (objection != null) {
-                    problems.add(new Problem(declared.place(), objection));
+                    problems.add(declared.place() + ": " + objection);
                 }
             }
         }
@@ -74,14 +68,13 @@ final class OperationGraph {
     }
 
     /** Depth first. Names are few, so the stack is deep enough. */
-    private void search(String name, List<String> path, Set<String> done, List<Problem> problems) {
+    private void search(String name, List<String> path, Set<String> done, List<String> problems) {
         List<Declared> named = byName.get(name);
         int start = path.indexOf(name);
         if (start >= 0 && named != null) {
             String circle = String.join(" -> ", path.subList(start, path.size())) + " -> " + name;
-            problems.add(new Problem(
-                    named.get(0).place(),
-                    "the operation depends on itself: " + circle + ". Take one of these out of dependsOn."));
+            problems.add(named.get(0).place() + ": the operation depends on itself: " + circle
+                    + ". Take one of these out of dependsOn.");
             return;
         }
         if (named == null || done.contains(name)) {

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.util.ClassUtils;
 
@@ -51,6 +52,12 @@ final class ProxyMethod {
                         AopUtils.getMostSpecificMethod(declared, target).equals(method))
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** The object behind all proxies. */
+    static @Nullable Object innermost(@Nullable Object target) {
+        Object inner = target == null ? null : AopProxyUtils.getSingletonTarget(target);
+        return inner == null ? target : innermost(inner);
     }
 
     static @Nullable Object call(@Nullable Object target, Method method, @Nullable Object[] arguments)

@@ -36,7 +36,7 @@ record ReactiveCall(LockedMethod method) implements MethodCall {
     }
 
     private Flux<Object> body(ProxyMethodInvocation call, Lease lease) {
-        Flux<Object> body = Flux.from(PublisherOfCall.of(call));
+        Flux<Object> body = Flux.from(Publishers.ofCall(call));
         if (method.options().onLost() == OnLost.INTERRUPT) {
             // Completes instead of failing: takeUntilOther cancels the body only then
             body = body.takeUntilOther(Mono.create(sink -> lease.onLost(loss -> sink.success())));

@@ -4,12 +4,9 @@ import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
-import org.reactivestreams.Publisher;
 import org.springframework.core.KotlinDetector;
-import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
@@ -25,7 +22,7 @@ enum ReturnType {
     MONO,
     FLUX;
 
-    private static final boolean REACTIVE =
+    static final boolean REACTIVE =
             ClassUtils.isPresent("reactor.core.publisher.Mono", ReturnType.class.getClassLoader());
 
     static ReturnType of(Method method, Class<?> targetClass) {
@@ -39,7 +36,10 @@ enum ReturnType {
         }
         if (raw == CompletionStage.class || raw == CompletableFuture.class) {
             Class<?> value = type.getGeneric(0).resolve(Object.class);
-            return value == Void.class ? STAGE_OF_NOTHING : value == Optional.class ? STAGE_OF_OPTIONAL : STAGE;
+            if (value == Void.class) {
+                return STAGE_OF_NOTHING;
+            }
+            return value == Optional.class ? STAGE_OF_OPTIONAL : STAGE;
         }
         return switch (raw.getName()) {
             case "reactor.core.publisher.Mono" -> MONO;
@@ -50,6 +50,10 @@ enum ReturnType {
 
     boolean isStage() {
         return this == STAGE || this == STAGE_OF_NOTHING || this == STAGE_OF_OPTIONAL;
+    }
+
+    boolean isPublisher() {
+        return this == MONO || this == FLUX;
     }
 
     boolean canSkip() {
@@ -80,32 +84,10 @@ enum ReturnType {
             return "it returns " + type.getSimpleName()
                     + ", whose completion cannot be followed. Return CompletableFuture or CompletionStage";
         }
-        if (REACTIVE && PublisherRules.isOtherThanMonoOrFlux(type)) {
+        if (REACTIVE && Publishers.isOtherThanMonoOrFlux(type)) {
             return "it returns " + type.getSimpleName()
                     + ", whose subscriptions cannot be followed. Return Mono or Flux";
         }
         return null;
-    }
-
-    /** A class of its own, as Reactor is optional. */
-    private static final class PublisherRules {
-
-        private PublisherRules() {}
-
-        static boolean isOtherThanMonoOrFlux(Class<?> type) {
-            return (Publisher.class.isAssignableFrom(type) || isAdaptable(type))
-                    && type != reactor.core.publisher.Mono.class
-                    && type != reactor.core.publisher.Flux.class;
-        }
-
-        // The registry loads most of Reactor, so types of the JDK are recognized without it
-        private static boolean isAdaptable(Class<?> type) {
-            if (type.isPrimitive() || type.isArray()) {
-                return false;
-            }
-            return type.getName().startsWith("java.")
-                    ? type == Flow.Publisher.class
-                    : ReactiveAdapterRegistry.getSharedInstance().getAdapter(type) != null;
-        }
     }
 }

@@ -6,11 +6,15 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
-import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -19,80 +23,48 @@ import org.springframework.util.ReflectionUtils;
  * The method that undoes an annotated operation.
  *
  * @param method of the target class or a superclass
+ * @param arguments how many arguments of the operation it takes: all, or none
+ * @param takesCause whether a parameter after these is the cause, and not the {@link RollbackContext}
  */
-record RollbackMethod(Method method, Parameters takes) {
+record RollbackMethod(Method method, int arguments, boolean takesCause) {
 
-    enum Parameters {
-        ARGUMENTS,
-        ARGUMENTS_AND_CONTEXT,
-        ARGUMENTS_AND_CAUSE,
-        CONTEXT,
-        NOTHING
+    /** Calls the method, and waits for the stage or the publisher that it returns. */
+    void undo(ProxyMethodInvocation operation, RollbackContext context, UnaryOperator<Object> inContext)
+            throws Exception {
+        Object end = call(operation, context);
+        if (end != null && ReturnType.REACTIVE) {
+            end = Publishers.toStage(inContext.apply(end));
+        }
+        if (end instanceof CompletionStage<?> stage) {
+            try {
+                Object unused = stage.toCompletableFuture().get();
+            } catch (ExecutionException failed) {
+                throw failed.getCause() instanceof Exception cause ? cause : failed;
+            }
+        }
     }
 
-    /** Calls it with the arguments of the operation. */
-    @Nullable
-    Object call(ProxyMethodInvocation operation, RollbackContext context) throws Exception {
-        @Nullable Object[] given = given(operation.getArguments(), context);
+    private @Nullable Object call(ProxyMethodInvocation operation, RollbackContext context) throws Exception {
+        @Nullable Object[] given = Arrays.copyOf(operation.getArguments(), method.getParameterCount());
+        if (given.length > arguments) {
+            given[arguments] = takesCause ? context.cause() : context;
+        }
         Object proxy = operation.getProxy();
         Method ofProxy = ProxyMethod.of(proxy, method);
         return ofProxy != null
                 ? ProxyMethod.call(proxy, ofProxy, given)
-                : ProxyMethod.call(innermost(operation.getThis()), method, given);
-    }
-
-    private @Nullable Object[] given(@Nullable Object[] arguments, RollbackContext context) {
-        return switch (takes) {
-            case ARGUMENTS -> arguments;
-            case ARGUMENTS_AND_CONTEXT -> with(arguments, context);
-            case ARGUMENTS_AND_CAUSE -> with(arguments, context.cause());
-            case CONTEXT -> new Object[] {context};
-            case NOTHING -> new Object[0];
-        };
-    }
-
-    private static @Nullable Object[] with(@Nullable Object[] arguments, @Nullable Object last) {
-        @Nullable Object[] more = Arrays.copyOf(arguments, arguments.length + 1);
-        more[arguments.length] = last;
-        return more;
-    }
-
-    /** The object behind all proxies. */
-    static @Nullable Object innermost(@Nullable Object target) {
-        Object inner = target == null ? null : AopProxyUtils.getSingletonTarget(target);
-        return inner == null ? target : innermost(inner);
+                : ProxyMethod.call(ProxyMethod.innermost(operation.getThis()), method, given);
     }
 
     /** Finds the method that undoes an operation, by its name. */
-    static final class Reader {
-
-        private final String name;
-        private final Method operation;
-        private final Class<?> targetClass;
-        private final List<Class<?>> arguments;
-
-        private Reader(String name, Method operation, Class<?> targetClass) {
-            this.name = name;
-            this.operation = operation;
-            this.targetClass = targetClass;
-            this.arguments = parameters(operation);
-        }
+    record Finder(String name, Method operation, Class<?> targetClass) {
 
         /** Null unless exactly one method fits, which is added to {@code problems}. */
-        static @Nullable RollbackMethod read(
-                String name, Method operation, Class<?> targetClass, List<String> problems) {
-            return new Reader(name, operation, targetClass).read(problems);
-        }
-
-        private @Nullable RollbackMethod read(List<String> problems) {
-            List<Method> named = named(name, operation, targetClass);
-            List<RollbackMethod> fitting = new ArrayList<>();
-            for (Method each : named) {
-                Parameters takes = takes(parameters(each));
-                if (takes != null) {
-                    fitting.add(new RollbackMethod(each, takes));
-                }
-            }
+        @Nullable
+        RollbackMethod find(List<String> problems) {
+            List<Method> named = named();
+            List<RollbackMethod> fitting =
+                    named.stream().map(this::fit).filter(Objects::nonNull).toList();
             String objection = objection(named, fitting);
             if (objection != null) {
                 problems.add("rollback = \"" + name + "\" " + objection);
@@ -124,7 +96,7 @@ record RollbackMethod(Method method, Parameters takes) {
         }
 
         /** All methods of this name, also inherited ones, without the operation itself. */
-        static List<Method> named(String name, Method operation, Class<?> targetClass) {
+        List<Method> named() {
             return Arrays.stream(ReflectionUtils.getUniqueDeclaredMethods(ClassUtils.getUserClass(targetClass)))
                     .filter(method -> method.getName().equals(name))
                     .filter(method -> !method.isBridge() && !method.isSynthetic())
@@ -141,36 +113,32 @@ record RollbackMethod(Method method, Parameters takes) {
             return types;
         }
 
-        private @Nullable Parameters takes(List<Class<?>> types) {
-            int count = arguments.size();
-            if (types.size() == count && takesArguments(types)) {
-                return Parameters.ARGUMENTS;
-            }
-            if (types.size() == count + 1 && takesArguments(types)) {
-                Class<?> last = types.get(count);
-                if (last == RollbackContext.class) {
-                    return Parameters.ARGUMENTS_AND_CONTEXT;
-                }
-                if (last == Throwable.class) {
-                    return Parameters.ARGUMENTS_AND_CAUSE;
+        /** Null if the parameters of the method do not fit. */
+        private @Nullable RollbackMethod fit(Method method) {
+            List<Class<?>> types = parameters(method);
+            int count = operation.getParameterCount();
+            if (types.size() >= count && takesArguments(types)) {
+                List<Class<?>> rest = types.subList(count, types.size());
+                boolean takesCause = rest.equals(List.of(Throwable.class));
+                if (takesCause || isAtMostContext(rest)) {
+                    return new RollbackMethod(method, count, takesCause);
                 }
             }
-            if (types.equals(List.of(RollbackContext.class))) {
-                return Parameters.CONTEXT;
-            }
-            return types.isEmpty() ? Parameters.NOTHING : null;
+            return isAtMostContext(types) ? new RollbackMethod(method, 0, false) : null;
+        }
+
+        private static boolean isAtMostContext(List<Class<?>> types) {
+            return types.isEmpty() || types.equals(List.of(RollbackContext.class));
         }
 
         private boolean takesArguments(List<Class<?>> types) {
-            for (int i = 0; i < arguments.size(); i++) {
-                if (!ClassUtils.isAssignable(types.get(i), arguments.get(i))) {
-                    return false;
-                }
-            }
-            return true;
+            List<Class<?>> arguments = parameters(operation);
+            return IntStream.range(0, arguments.size())
+                    .allMatch(i -> ClassUtils.isAssignable(types.get(i), arguments.get(i)));
         }
 
         private String whatFits() {
+            List<Class<?>> arguments = parameters(operation);
             String context = RollbackContext.class.getSimpleName();
             if (arguments.isEmpty()) {
                 return "nothing, (" + context + ") or (Throwable)";
@@ -181,9 +149,7 @@ record RollbackMethod(Method method, Parameters takes) {
         }
 
         private String inWords(Stream<Method> methods) {
-            return methods.map(method -> MethodNames.inWords(method, method.getDeclaringClass()))
-                    .sorted()
-                    .collect(Collectors.joining(", "));
+            return methods.map(MethodNames::inWords).sorted().collect(Collectors.joining(", "));
         }
     }
 }

@@ -18,11 +18,7 @@ final class SubscriptionLease {
     /** Obtains the lease at subscription. Re-enters if the surrounding publisher holds the resource. */
     Mono<Lease> acquire(Resource resource, LockedMethod method, ContextView context) {
         return Mono.create(sink -> {
-            CompletableFuture<Lease> acquisition = reenter(resource, context);
-            if (acquisition == null) {
-                acquisition = method.locks().get().acquireAsync(resource, method.options());
-            }
-            CompletableFuture<Lease> pending = acquisition;
+            CompletableFuture<Lease> pending = request(resource, method, context);
             sink.onCancel(() -> pending.cancel(false));
             CompletableFuture<Lease> unused = pending.whenComplete((lease, failure) -> {
                 if (failure != null) {
@@ -37,19 +33,18 @@ final class SubscriptionLease {
         });
     }
 
-    private static @Nullable CompletableFuture<Lease> reenter(Resource resource, ContextView context) {
+    private static CompletableFuture<Lease> request(Resource resource, LockedMethod method, ContextView context) {
         Lease outer = LeaseContext.find(context, resource);
-        if (outer == null) {
-            return null;
+        if (outer != null) {
+            try {
+                return CompletableFuture.completedFuture(outer.reenter());
+            } catch (LeaseLostException lost) {
+                return CompletableFuture.failedFuture(lost);
+            } catch (IllegalStateException expected) {
+                // The context outlived the lease, and gives no right any more
+            }
         }
-        try {
-            return CompletableFuture.completedFuture(outer.reenter());
-        } catch (LeaseLostException lost) {
-            return CompletableFuture.failedFuture(lost);
-        } catch (IllegalStateException closed) {
-            // The context outlived the lease, and gives no right any more
-            return null;
-        }
+        return method.locks().get().acquireAsync(resource, method.options());
     }
 
     private boolean take(Lease lease) {

@@ -11,10 +11,11 @@ import io.coordination.operation.OperationContext;
 import io.coordination.operation.OperationHandle;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
-import java.util.function.UnaryOperator;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.MonoSink;
 import reactor.core.scheduler.Schedulers;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
@@ -22,37 +23,38 @@ import reactor.util.context.ContextView;
 /** Submits the operation of one subscription without blocking, within the surrounding operation if there is one. */
 final class SubscriptionTurn {
 
+    /** The result for the subscriber; null if the call is skipped. */
+    final CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
+
     private final OperationMethod method;
     private final OperationCall call;
     private final ContextView surroundings;
-    private final CompletableFuture<OperationHandle<@Nullable Object>> given = new CompletableFuture<>();
+    private final CompletableFuture<OperationHandle<@Nullable Object>> submitted = new CompletableFuture<>();
 
     private volatile boolean cancelled;
 
     /** @param surroundings the context of the subscriber */
-    SubscriptionTurn(OperationMethod method, OperationCall call, ContextView surroundings) {
+    SubscriptionTurn(OperationMethod method, MethodInvocation invocation, ContextView surroundings) {
         this.method = method;
-        this.call = call;
+        this.call = new OperationCall(method, invocation);
         this.surroundings = surroundings;
     }
 
-    /**
-     * Submits the operation.
-     *
-     * @param change overrides the annotation and the executor
-     * @param told gets the result or the failure, once
-     */
-    void give(
-            AsyncOperationBody<@Nullable Object> body,
-            UnaryOperator<Operation<@Nullable Object>> change,
-            BiConsumer<@Nullable Object, @Nullable Throwable> told) {
+    /** Submits the operation. The sink gets its result, unless the body has given it a value before. */
+    void submit(MonoSink<Object> sink, AsyncOperationBody<@Nullable Object> body) {
+        CompletableFuture<@Nullable Object> unused = result.whenComplete((value, failure) -> {
+            if (failure == null) {
+                sink.success(value);
+            } else {
+                sink.error(failure);
+            }
+        });
         try {
             Operation<@Nullable Object> bare = Operation.ofAsync(method.name(), context -> {
                 call.begins();
                 return body.start(context);
             });
-            Operation<@Nullable Object> operation =
-                    change.apply(method.describe(bare, call.invocation(), this::awaitRollback));
+            Operation<@Nullable Object> operation = method.describe(bare, call.invocation(), this::inSurroundings);
             AtomicOperationExecutor executor = method.executor().get();
             OperationContext outer = surroundings
                     .<OperationContext>getOrEmpty(OperationContext.class)
@@ -60,22 +62,28 @@ final class SubscriptionTurn {
                     .orElse(null);
             Lease held = heldAround();
             if (outer == null && held == null) {
-                follow(executor.submit(operation), told);
+                follow(executor.submit(operation));
             } else if (outer != null && method.beginsAtOnce()) {
-                startWithin(outer, held, operation, told);
+                startWithin(outer, held, operation);
             } else {
                 // It may wait, and block its thread
-                Schedulers.boundedElastic().schedule(() -> startWithin(outer, held, operation, told));
+                Schedulers.boundedElastic().schedule(() -> startWithin(outer, held, operation));
             }
         } catch (RuntimeException refused) {
-            told.accept(null, refused);
+            fail(refused);
         }
     }
 
     /** Cancels the operation now, or as soon as it is submitted. */
     void cancel() {
         cancelled = true;
-        CompletableFuture<Void> unused = given.thenAccept(handle -> handle.cancel("the subscription was cancelled"));
+        CompletableFuture<Void> unused =
+                submitted.thenAccept(handle -> handle.cancel("the subscription was cancelled"));
+    }
+
+    /** Calls the method, and returns its publisher. */
+    Publisher<Object> proceed() {
+        return Publishers.ofCall(call.invocation());
     }
 
     /** The Reactor context of the method's publisher. */
@@ -102,17 +110,14 @@ final class SubscriptionTurn {
     }
 
     private void startWithin(
-            @Nullable OperationContext outer,
-            @Nullable Lease held,
-            Operation<@Nullable Object> operation,
-            BiConsumer<@Nullable Object, @Nullable Throwable> told) {
+            @Nullable OperationContext outer, @Nullable Lease held, Operation<@Nullable Object> operation) {
         try {
-            follow(startUnder(held, outer, operation), told);
+            follow(startUnder(held, outer, operation));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            told.accept(null, interrupted);
+            fail(interrupted);
         } catch (RuntimeException refused) {
-            told.accept(null, refused);
+            fail(refused);
         }
     }
 
@@ -152,22 +157,27 @@ final class SubscriptionTurn {
         }
     }
 
-    private void follow(
-            OperationHandle<@Nullable Object> handle, BiConsumer<@Nullable Object, @Nullable Throwable> told) {
-        given.complete(handle);
+    private void follow(OperationHandle<@Nullable Object> handle) {
+        submitted.complete(handle);
         CompletableFuture<@Nullable Object> unused = handle.result().whenComplete((value, failure) -> {
-            // The subscriber cancelled, so it needs no error. Reactor would log this one.
-            if (!(cancelled && failure instanceof CancellationException)) {
-                told.accept(value, failure);
+            if (failure == null) {
+                result.complete(value);
+            } else if (!(cancelled && failure instanceof CancellationException)) {
+                // A subscriber that cancelled needs no error, and Reactor would log it
+                fail(failure);
             }
         });
     }
 
-    private void awaitRollback(@Nullable Object returned) throws Exception {
-        if (returned instanceof Publisher<?>) {
-            RollbackEnd.OfPublisher.await(returned, surroundings);
+    private void fail(Throwable failure) {
+        if (call.isSkippedBy(failure)) {
+            result.complete(null);
         } else {
-            RollbackEnd.of(returned);
+            result.completeExceptionally(failure);
         }
+    }
+
+    private Object inSurroundings(Object returned) {
+        return returned instanceof Publisher<?> rollback ? Mono.when(rollback).contextWrite(surroundings) : returned;
     }
 }

@@ -19,8 +19,7 @@ class CallExpressionRulesTests {
     private static List<String> problems(String text) throws NoSuchMethodException {
         Method method = CallExpressionRulesTests.class.getDeclaredMethod("method", String.class, String.class);
         List<String> problems = new ArrayList<>();
-        new CallExpressionRules(
-                        ExpressionText.ofLock("key", "test", text), method, CallExpressionRulesTests.class, null)
+        new CallExpressionRules(new ExpressionText("key", "test", text, method), CallExpressionRulesTests.class, null)
                 .check(new SpelExpressionParser().parseRaw(text), problems);
         return problems;
     }

@@ -1,0 +1,50 @@
+package io.coordination.spring.method;
+
+import java.util.concurrent.Flow;
+import org.reactivestreams.Publisher;
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.core.ReactiveAdapterRegistry;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Handles the publishers that annotated methods return. Loaded only if Reactor is present. */
+final class Publishers {
+
+    private Publishers() {}
+
+    /** Calls the method. An invocation can proceed only once, and there may be many subscriptions: so it proceeds with a clone. */
+    @SuppressWarnings("unchecked")
+    static Publisher<Object> ofCall(ProxyMethodInvocation call) {
+        try {
+            Object publisher = call.invocableClone().proceed();
+            if (publisher == null) {
+                return Mono.error(
+                        new IllegalStateException(call.getMethod() + " returned null instead of a publisher."));
+            }
+            return (Publisher<Object>) publisher;
+        } catch (Throwable failure) {
+            return Mono.error(failure);
+        }
+    }
+
+    /** Subscribes to a publisher, and returns a stage for its end. Returns any other value as it is. */
+    static Object toStage(Object returned) {
+        return returned instanceof Publisher<?> publisher ? Mono.when(publisher).toFuture() : returned;
+    }
+
+    static boolean isOtherThanMonoOrFlux(Class<?> type) {
+        return (Publisher.class.isAssignableFrom(type) || isAdaptable(type))
+                && type != Mono.class
+                && type != Flux.class;
+    }
+
+    // The registry loads most of Reactor, so types of the JDK are recognized without it
+    private static boolean isAdaptable(Class<?> type) {
+        if (type.isPrimitive() || type.isArray()) {
+            return false;
+        }
+        return type.getName().startsWith("java.")
+                ? type == Flow.Publisher.class
+                : ReactiveAdapterRegistry.getSharedInstance().getAdapter(type) != null;
+    }
+}
