@@ -120,7 +120,7 @@ class ArchitectureTests {
             io.coordination.spring.event.StateChanged
             io.coordination.spring.message.JsonPayloadCodec
             io.coordination.spring.message.PlainPayloadCodec
-            io.coordination.spring.metrics.BrokerMeters
+            io.coordination.spring.metrics.MetersBinding
             io.coordination.spring.metrics.ElectionMeters
             io.coordination.spring.metrics.LockMeters
             io.coordination.spring.metrics.DefaultOperationObservationConvention

@@ -41,9 +41,6 @@ import org.springframework.util.function.SingletonSupplier;
 @AutoConfiguration(after = CoordinationAutoConfiguration.class)
 public final class CoordinationOperationsAutoConfiguration {
 
-    /** The name of the executor in meters and in names of threads. */
-    static final String NAME = "operations";
-
     private static final String PHASE_TIMEOUT = "spring.lifecycle.timeout-per-shutdown-phase";
 
     /** Spring Boot's default for a phase. */
@@ -63,11 +60,10 @@ public final class CoordinationOperationsAutoConfiguration {
         OperationExecutorBuilder builder = properties
                 .operations()
                 .builder()
-                .name(NAME)
                 .timeSource(time)
                 .surroundings(
                         new LayeredSurroundings(surroundings.orderedStream().toList()));
-        CommonConfiguration.virtualThreads("coordination-" + NAME + "-", environment)
+        CommonConfiguration.virtualThreads("coordination-operations-", environment)
                 .ifPresent(virtual -> builder.workers(virtual).callbacks(virtual));
         locks.ifUnique(builder::locks);
         observers.orderedStream().forEach(builder::observer);
@@ -147,7 +143,7 @@ public final class CoordinationOperationsAutoConfiguration {
                 ObjectProvider<OperationObservationConvention> convention,
                 ObjectProvider<TurnTimes> times) {
             return new ObservedOperations(
-                    NAME,
+                    OperationProperties.EXECUTOR_NAME,
                     properties.operations().options(),
                     SingletonSupplier.of(() -> registry.getIfUnique(() -> ObservationRegistry.NOOP)),
                     convention.getIfUnique(),

@@ -29,7 +29,6 @@ import org.springframework.web.socket.messaging.AbstractSubProtocolEvent;
 @ConditionalOnBean(SimpUserRegistry.class)
 public final class CoordinationWebSocketAutoConfiguration {
     static final String PROPERTY = "coordination.websocket.span-instances";
-    static final String BROKER = "coordinationSpanningBroker";
     private static final String USERS = "userRegistry";
 
     @Bean
@@ -46,7 +45,7 @@ public final class CoordinationWebSocketAutoConfiguration {
         };
     }
 
-    @Bean(BROKER)
+    @Bean(SpanningBroker.BEAN_NAME)
     @Lazy(false)
     @Nullable
     SpanningBroker coordinationSpanningBroker(

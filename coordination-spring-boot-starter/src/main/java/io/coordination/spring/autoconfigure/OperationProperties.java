@@ -58,6 +58,9 @@ public record OperationProperties(
         @DefaultValue("3") int rollbackAttempts,
         @DefaultValue Shutdown shutdown) {
 
+    /** The name of the executor in meters and in names of threads. */
+    static final String EXECUTOR_NAME = "operations";
+
     /**
      * The policy for operations when the application closes.
      *
@@ -85,9 +88,9 @@ public record OperationProperties(
                 WhenDuplicate.REJECT);
     }
 
-    /** A builder with all of this said. */
     OperationExecutorBuilder builder() {
         OperationExecutorBuilder builder = new OperationExecutorBuilder()
+                .name(EXECUTOR_NAME)
                 .concurrency(concurrency)
                 .queueCapacity(queueCapacity)
                 .whenFull(whenFull)

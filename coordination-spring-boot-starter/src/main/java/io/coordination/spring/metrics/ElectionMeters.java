@@ -6,63 +6,45 @@ import io.coordination.election.GroupStatus;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.election.Leader;
 import io.coordination.lock.FencingToken;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.TimeGauge;
-import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
-import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The meters of elections, each by {@code group}. */
 public final class ElectionMeters implements ElectionObserver {
 
-    private static final String PREFIX = "coordination.election.";
-
-    private volatile @Nullable MeterRegistry registry;
+    private volatile @Nullable Meters meters;
 
     /** Registers the meters. Elections before are not counted. */
     public void bindTo(MeterRegistry to, InstanceCoordinator coordinator) {
-        registry = to;
-        for (GroupStatus status : coordinator.groups()) {
-            String group = status.group();
-            Gauge.builder(PREFIX + "leader", coordinator, it -> it.isLeader(group) ? 1 : 0)
-                    .description("1 if this instance leads the group")
-                    .tag("group", group)
-                    .register(to);
-            Gauge.builder(
-                            PREFIX + "term",
-                            coordinator,
-                            it -> term(it.status(group).leader()))
-                    .description("Rises with each leader")
-                    .tag("group", group)
-                    .register(to);
-            TimeGauge.builder(
-                            PREFIX + "without.leader",
-                            coordinator,
-                            TimeUnit.NANOSECONDS,
-                            it -> withoutLeader(it.status(group)))
-                    .description("How long the group has had no leader")
-                    .tag("group", group)
-                    .register(to);
-        }
+        Meters all = new Meters(to, "coordination.election.");
+        meters = all;
+        coordinator.groups().forEach(status -> bind(all.with("group", status.group()), coordinator, status.group()));
+    }
+
+    private static void bind(Meters meters, InstanceCoordinator coordinator, String group) {
+        meters.gauge("leader", "1 if this instance leads the group", coordinator, it -> it.isLeader(group) ? 1 : 0);
+        meters.gauge("term", "Rises with each leader", coordinator, it -> term(it.status(group)));
+        meters.nanos(
+                "without.leader",
+                "How long the group has had no leader",
+                coordinator,
+                it -> withoutLeader(it.status(group)));
     }
 
     @Override
     public void ended(String group, ElectionOutcome outcome, Duration took) {
-        MeterRegistry meters = registry;
-        if (meters != null) {
-            Timer.builder(PREFIX + "held")
-                    .description("Elections that this instance held")
-                    .tag("group", group)
-                    .tag("outcome", outcome.name().toLowerCase(Locale.ROOT).replace('_', '-'))
-                    .register(meters)
+        Meters bound = meters;
+        if (bound != null) {
+            bound.with("group", group)
+                    .with("outcome", Meters.dashed(outcome))
+                    .timer("held", "Elections that this instance held")
                     .record(took);
         }
     }
 
-    private static double term(@Nullable Leader leader) {
+    private static double term(GroupStatus status) {
+        Leader leader = status.leader();
         if (leader == null) {
             return Double.NaN;
         }

@@ -11,7 +11,6 @@ import io.coordination.lock.LockObserver;
 import io.coordination.lock.Resource;
 import io.coordination.spring.method.LockNameListener;
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LockMeters implements LockObserver, LockNameListener {
 
-    private final MetersByName<OfName> byName = new MetersByName<>("lock", OfName::new, OfName::registerIn);
+    private final MetersByName<OfName> byName = new MetersByName<>("lock", "name", OfName::new, OfName::registerIn);
 
     /**
      * Registers the meters, those of names known by now and those to come.
@@ -32,7 +31,7 @@ public final class LockMeters implements LockObserver, LockNameListener {
      * @throws IllegalStateException if they are in a registry already
      */
     public void bindTo(MeterRegistry target) {
-        byName.bindTo(target);
+        byName.bindTo(new Meters(target, "coordination.lock."));
     }
 
     /** Registers the meters of a name at zero. */
@@ -60,7 +59,7 @@ public final class LockMeters implements LockObserver, LockNameListener {
     public void notAcquired(Resource resource, Duration waited, boolean contended, @Nullable Reason reason) {
         OfName meters = byName.of(resource.name());
         meters.leavesQueue(contended);
-        time(reason == null ? meters.cancelled : reason == Reason.BUSY ? meters.busy : meters.failed, waited);
+        time(meters.notAcquired(reason), waited);
     }
 
     @Override
@@ -78,7 +77,6 @@ public final class LockMeters implements LockObserver, LockNameListener {
     /** Made once for each name, so that nothing is looked up while locks are taken. */
     private static final class OfName {
 
-        private final String name;
         private final AtomicInteger active = new AtomicInteger();
         private final AtomicInteger waiting = new AtomicInteger();
         private volatile @Nullable Timer acquired;
@@ -89,23 +87,16 @@ public final class LockMeters implements LockObserver, LockNameListener {
         private volatile @Nullable Counter contended;
         private volatile @Nullable Counter lost;
 
-        OfName(String name) {
-            this.name = name;
-        }
-
-        void registerIn(MeterRegistry registry) {
-            acquired = acquire(registry, "acquired");
-            busy = acquire(registry, "busy");
-            cancelled = acquire(registry, "cancelled");
-            failed = acquire(registry, "failed");
-            held = Timer.builder("coordination.lock.held")
-                    .description("For how long leases were held")
-                    .tag("name", name)
-                    .register(registry);
-            contended = counter(registry, "coordination.lock.contended", "Acquisitions that had to wait");
-            lost = counter(registry, "coordination.lock.lost", "Leases that ended before they were released");
-            gauge(registry, "coordination.lock.active", "Leases held now", active);
-            gauge(registry, "coordination.lock.waiting", "Acquisitions that wait now", waiting);
+        void registerIn(Meters meters) {
+            acquired = acquire(meters, "acquired");
+            busy = acquire(meters, "busy");
+            cancelled = acquire(meters, "cancelled");
+            failed = acquire(meters, "failed");
+            held = meters.timer("held", "For how long leases were held");
+            contended = meters.counter("contended", "Acquisitions that had to wait");
+            lost = meters.counter("lost", "Leases that ended before they were released");
+            meters.gauge("active", "Leases held now", active, AtomicInteger::get);
+            meters.gauge("waiting", "Acquisitions that wait now", waiting, AtomicInteger::get);
         }
 
         private void leavesQueue(boolean hasWaited) {
@@ -114,26 +105,15 @@ public final class LockMeters implements LockObserver, LockNameListener {
             }
         }
 
-        private Timer acquire(MeterRegistry registry, String outcome) {
-            return Timer.builder("coordination.lock.acquire")
-                    .description("Time from asking for a lease to the answer")
-                    .tag("name", name)
-                    .tag("outcome", outcome)
-                    .register(registry);
+        private static Timer acquire(Meters meters, String outcome) {
+            return meters.with("outcome", outcome).timer("acquire", "Time from asking for a lease to the answer");
         }
 
-        private Counter counter(MeterRegistry registry, String meter, String description) {
-            return Counter.builder(meter)
-                    .description(description)
-                    .tag("name", name)
-                    .register(registry);
-        }
-
-        private void gauge(MeterRegistry registry, String meter, String description, AtomicInteger value) {
-            Gauge.builder(meter, value, AtomicInteger::get)
-                    .description(description)
-                    .tag("name", name)
-                    .register(registry);
+        private @Nullable Timer notAcquired(@Nullable Reason reason) {
+            if (reason == null) {
+                return cancelled;
+            }
+            return reason == Reason.BUSY ? busy : failed;
         }
     }
 }

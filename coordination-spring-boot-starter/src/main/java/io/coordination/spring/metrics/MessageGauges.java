@@ -3,12 +3,9 @@ package io.coordination.spring.metrics;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.MessagesStatus;
 import io.coordination.causal.MessagesStatus.MemberProgress;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.TimeGauge;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 
 /** The gauges of messages. */
@@ -24,39 +21,37 @@ public final class MessageGauges {
     }
 
     public void bindTo(MeterRegistry registry) {
-        gauge("held.back", "Messages that came too early", MessagesStatus::heldBackMessages)
-                .register(registry);
-        gauge("buffered", "What came and was not handled", MessagesStatus::bufferedBytes)
-                .baseUnit("bytes")
-                .register(registry);
-        gauge("kept", "What is kept for other instances", MessagesStatus::keptBytes)
-                .baseUnit("bytes")
-                .register(registry);
-        gauge("unhandled", "Own messages that not all instances have handled", MessagesStatus::unhandledMessages)
-                .register(registry);
-        gauge(
-                        "clock.size",
-                        "Processes that the clock knows",
-                        status -> status.clock().entries().size())
-                .register(registry);
-        TimeGauge.builder(
-                        MessageMeters.PREFIX + "held.back.longest",
-                        synchronizer,
-                        TimeUnit.NANOSECONDS,
-                        MessageGauges::longestHeldBack)
-                .description("How long the message has waited that came too early first")
-                .register(registry);
+        Meters meters = new Meters(registry, MessageMeters.PREFIX);
+        meters.gauge("held.back", "Messages that came too early", synchronizer, of(MessagesStatus::heldBackMessages));
+        meters.bytes("buffered", "What came and was not handled", synchronizer, of(MessagesStatus::bufferedBytes));
+        meters.bytes("kept", "What is kept for other instances", synchronizer, of(MessagesStatus::keptBytes));
+        meters.gauge(
+                "unhandled",
+                "Own messages that not all instances have handled",
+                synchronizer,
+                of(MessagesStatus::unhandledMessages));
+        meters.gauge(
+                "clock.size",
+                "Processes that the clock knows",
+                synchronizer,
+                of(status -> status.clock().entries().size()));
+        meters.nanos(
+                "held.back.longest",
+                "How long the message has waited that came too early first",
+                synchronizer,
+                MessageGauges::longestHeldBack);
         for (String node : listed) {
-            gauge("behind", "Own messages that another instance has not handled", status -> behind(status, node))
-                    .tag("node", node)
-                    .register(registry);
+            meters.with("node", node)
+                    .gauge(
+                            "behind",
+                            "Own messages that another instance has not handled",
+                            synchronizer,
+                            of(status -> behind(status, node)));
         }
     }
 
-    private Gauge.Builder<CrossInstanceSynchronizer> gauge(
-            String meter, String description, ToDoubleFunction<MessagesStatus> value) {
-        return Gauge.builder(MessageMeters.PREFIX + meter, synchronizer, it -> value.applyAsDouble(it.status()))
-                .description(description);
+    private static ToDoubleFunction<CrossInstanceSynchronizer> of(ToDoubleFunction<MessagesStatus> value) {
+        return synchronizer -> value.applyAsDouble(synchronizer.status());
     }
 
     private static double longestHeldBack(CrossInstanceSynchronizer synchronizer) {

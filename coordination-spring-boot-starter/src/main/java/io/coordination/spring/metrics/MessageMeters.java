@@ -11,7 +11,6 @@ import io.coordination.causal.MessageObserver.MessagesSkipped;
 import io.coordination.causal.MessageRefusedException.Reason;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -27,9 +26,10 @@ public final class MessageMeters implements MessageObserver {
 
     static final String PREFIX = "coordination.messages.";
 
-    private final MetersByName<OfTopic> byTopic = new MetersByName<>("topic", OfTopic::new, OfTopic::registerIn);
+    private final MetersByName<OfTopic> byTopic =
+            new MetersByName<>("topic", "topic", OfTopic::new, OfTopic::registerIn);
     private final MetersByName<OfSubscriber> bySubscriber =
-            new MetersByName<>("subscriber", OfSubscriber::new, OfSubscriber::registerIn);
+            new MetersByName<>("subscriber", "subscriber", OfSubscriber::new, OfSubscriber::registerIn);
     private volatile Map<DropReason, Counter> dropped = Map.of();
     private volatile @Nullable Counter repaired;
     private volatile @Nullable Counter skipped;
@@ -40,15 +40,12 @@ public final class MessageMeters implements MessageObserver {
      * @throws IllegalStateException if they are in a registry already
      */
     public void bindTo(MeterRegistry target) {
-        byTopic.bindTo(target);
-        bySubscriber.bindTo(target);
-        dropped = byReason(DropReason.class, "dropped", "Messages that came and were not taken", Tags.empty(), target);
-        repaired = Counter.builder(PREFIX + "repaired")
-                .description("Messages that were missing and came when they were asked for")
-                .register(target);
-        skipped = Counter.builder(PREFIX + "skipped")
-                .description("Messages that subscribers were not given")
-                .register(target);
+        Meters meters = new Meters(target, PREFIX);
+        byTopic.bindTo(meters);
+        bySubscriber.bindTo(meters);
+        dropped = byReason(DropReason.class, meters, "dropped", "Messages that came and were not taken");
+        repaired = meters.counter("repaired", "Messages that were missing and came when they were asked for");
+        skipped = meters.counter("skipped", "Messages that subscribers were not given");
     }
 
     @Override
@@ -99,66 +96,36 @@ public final class MessageMeters implements MessageObserver {
     }
 
     private static <R extends Enum<R>> Map<R, Counter> byReason(
-            Class<R> reasons, String meter, String description, Tags tags, MeterRegistry registry) {
+            Class<R> reasons, Meters meters, String name, String description) {
         Map<R, Counter> counters = new EnumMap<>(reasons);
         for (R reason : reasons.getEnumConstants()) {
-            counters.put(
-                    reason,
-                    Counter.builder(PREFIX + meter)
-                            .description(description)
-                            .tags(tags)
-                            .tag("reason", tag(reason))
-                            .register(registry));
+            counters.put(reason, meters.with("reason", tag(reason)).counter(name, description));
         }
         return counters;
     }
 
     private static final class OfTopic {
 
-        private final String topic;
         private volatile @Nullable Counter published;
         private volatile Map<Reason, Counter> refused = Map.of();
 
-        OfTopic(String topic) {
-            this.topic = topic;
-        }
-
-        void registerIn(MeterRegistry registry) {
-            refused = byReason(
-                    Reason.class, "refused", "Messages that were not published", Tags.of("topic", topic), registry);
-            published = Counter.builder(PREFIX + "published")
-                    .description("Messages that were published")
-                    .tag("topic", topic)
-                    .register(registry);
+        void registerIn(Meters meters) {
+            refused = byReason(Reason.class, meters, "refused", "Messages that were not published");
+            published = meters.counter("published", "Messages that were published");
         }
     }
 
     private static final class OfSubscriber {
 
-        private final String subscriber;
         private volatile @Nullable Timer handled;
         private volatile @Nullable Timer failed;
         private volatile @Nullable Counter deadLetters;
 
-        OfSubscriber(String subscriber) {
-            this.subscriber = subscriber;
-        }
-
-        void registerIn(MeterRegistry registry) {
-            handled = handled(registry, "success");
-            failed = handled(registry, "failed");
-            deadLetters = Counter.builder(PREFIX + "dead.letters")
-                    .description("Messages that could not be handled")
-                    .tag("subscriber", subscriber)
-                    .register(registry);
-        }
-
-        private Timer handled(MeterRegistry registry, String outcome) {
-            return Timer.builder(PREFIX + "handled")
-                    .description("How long handlers took for one message")
-                    .tag("subscriber", subscriber)
-                    .tag("outcome", outcome)
-                    .register(registry);
+        void registerIn(Meters meters) {
+            String description = "How long handlers took for one message";
+            handled = meters.with("outcome", "success").timer("handled", description);
+            failed = meters.with("outcome", "failed").timer("handled", description);
+            deadLetters = meters.counter("dead.letters", "Messages that could not be handled");
         }
     }
 }

@@ -1,13 +1,12 @@
 package io.coordination.spring.metrics;
 
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,33 +18,40 @@ final class MetersByName<M> {
 
     private final String kind;
     private final LimitedNames names;
-    private final Function<String, M> create;
-    private final BiConsumer<M, MeterRegistry> register;
+    private final String tag;
+    private final Supplier<M> create;
+    private final BiConsumer<M, Meters> register;
     private final ConcurrentHashMap<String, M> byName = new ConcurrentHashMap<>();
     private final ReentrantLock adding = new ReentrantLock();
-    private volatile @Nullable MeterRegistry registry;
+    private volatile @Nullable Meters bound;
 
-    /** @param kind what has these names, for people */
-    MetersByName(String kind, Function<String, M> create, BiConsumer<M, MeterRegistry> register) {
+    /** @param register is given meters with the name in {@code tag} */
+    MetersByName(String kind, String tag, Supplier<M> create, BiConsumer<M, Meters> register) {
         this.kind = kind;
         this.names = new LimitedNames(kind);
+        this.tag = tag;
         this.create = create;
         this.register = register;
     }
 
     /** @throws IllegalStateException if the meters are in a registry already */
-    void bindTo(MeterRegistry target) {
+    void bindTo(Meters target) {
         adding.lock();
         try {
-            if (registry != null) {
+            if (bound != null) {
                 throw new IllegalStateException("The meters of " + kind
                         + "s are registered already. Use a composite registry to have them in several.");
             }
-            registry = target;
-            byName.values().forEach(meters -> register.accept(meters, target));
+            bound = target;
+            byName.forEach((label, meters) -> register.accept(meters, target.with(tag, label)));
         } finally {
             adding.unlock();
         }
+    }
+
+    /** The name itself, or the shared one if there are too many names. */
+    String label(String name) {
+        return names.of(name);
     }
 
     /** The meters of a name, or the shared ones if there are too many names. */
@@ -54,7 +60,7 @@ final class MetersByName<M> {
         if (known != null) {
             return known;
         }
-        String label = names.of(name);
+        String label = label(name);
         M shared = byName.get(label);
         return shared != null ? shared : add(label);
     }
@@ -66,10 +72,10 @@ final class MetersByName<M> {
             if (known != null) {
                 return known;
             }
-            M added = create.apply(label);
-            MeterRegistry target = registry;
+            M added = create.get();
+            Meters target = bound;
             if (target != null) {
-                register.accept(added, target);
+                register.accept(added, target.with(tag, label));
             }
             byName.put(label, added);
             return added;

@@ -3,7 +3,6 @@ package io.coordination.spring.metrics;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.OperationCounts;
 import io.coordination.operation.Priority;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.ToIntFunction;
 
@@ -20,28 +19,22 @@ public final class OperationGauges {
     }
 
     public void bindTo(MeterRegistry registry) {
+        Meters meters = new Meters(registry, "coordination.operation.").with(OperationTags.EXECUTOR, name);
         for (Priority priority : Priority.values()) {
+            Meters tagged = meters.with(OperationTags.PRIORITY, OperationTags.of(priority));
             gauge(
-                            "queued",
-                            "Operations whose turn has not come",
-                            counts -> counts.queued().getOrDefault(priority, 0))
-                    .tag(OperationTags.PRIORITY, OperationTags.of(priority))
-                    .register(registry);
+                    tagged,
+                    "queued",
+                    "Operations whose turn has not come",
+                    it -> it.queued().getOrDefault(priority, 0));
         }
-        gauge("waiting", "Operations that wait for others on which they depend", OperationCounts::waiting)
-                .register(registry);
-        gauge("queue.remaining", "Operations that the queue still takes", OperationCounts::remaining)
-                .register(registry);
-        gauge("running", "Operations that have their turn", OperationCounts::running)
-                .register(registry);
-        gauge("abandoned", "Cancelled operations whose body still runs", OperationCounts::abandoned)
-                .register(registry);
+        gauge(meters, "waiting", "Operations that wait for others on which they depend", OperationCounts::waiting);
+        gauge(meters, "queue.remaining", "Operations that the queue still takes", OperationCounts::remaining);
+        gauge(meters, "running", "Operations that have their turn", OperationCounts::running);
+        gauge(meters, "abandoned", "Cancelled operations whose body still runs", OperationCounts::abandoned);
     }
 
-    private Gauge.Builder<AtomicOperationExecutor> gauge(
-            String meter, String description, ToIntFunction<OperationCounts> count) {
-        return Gauge.builder("coordination.operation." + meter, executor, it -> count.applyAsInt(it.counts()))
-                .description(description)
-                .tag(OperationTags.EXECUTOR, name);
+    private void gauge(Meters meters, String meter, String description, ToIntFunction<OperationCounts> count) {
+        meters.gauge(meter, description, executor, it -> count.applyAsInt(it.counts()));
     }
 }

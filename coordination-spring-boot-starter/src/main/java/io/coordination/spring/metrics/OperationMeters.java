@@ -14,7 +14,6 @@ import io.coordination.operation.Priority;
 import io.coordination.operation.RollbackReport;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.observation.Observation;
 import java.time.Duration;
@@ -34,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 public final class OperationMeters implements OperationObserver, TurnTimes {
 
     private final String executor;
-    private final MetersByName<OfName> byName;
+    private final MetersByName<OfName> byName =
+            new MetersByName<>("operation", OperationTags.NAME, OfName::new, OfName::registerIn);
     private volatile Map<Priority, Timer> waits = Map.of();
     private volatile Map<Reason, Counter> rejected = Map.of();
     private volatile Map<OperationOutcome, Counter> unstarted = Map.of();
@@ -43,7 +43,6 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
     /** @param executor the name of the executor, which is a tag of every meter */
     public OperationMeters(String executor) {
         this.executor = executor;
-        this.byName = new MetersByName<>("operation", name -> new OfName(executor, name), OfName::registerIn);
     }
 
     /**
@@ -52,34 +51,22 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
      * @throws IllegalStateException if they are in a registry already
      */
     public void bindTo(MeterRegistry target) {
-        byName.bindTo(target);
-        Tags tags = Tags.of(OperationTags.EXECUTOR, executor);
+        Meters meters = new Meters(target, "coordination.").with(OperationTags.EXECUTOR, executor);
+        byName.bindTo(meters);
         waits = register(
                 EnumSet.allOf(Priority.class),
-                priority -> Timer.builder("coordination.operation.wait")
-                        .description("Time from the submission of an operation to its turn")
-                        .tags(tags)
-                        .tag(OperationTags.PRIORITY, OperationTags.of(priority))
-                        .register(target));
+                priority -> meters.with(OperationTags.PRIORITY, OperationTags.of(priority))
+                        .timer("operation.wait", "Time from the submission of an operation to its turn"));
         // An evicted operation was taken before: it is among the unstarted ones
         rejected = register(
                 EnumSet.complementOf(EnumSet.of(Reason.EVICTED)),
-                reason -> Counter.builder("coordination.operation.rejected")
-                        .description("Operations that were not taken")
-                        .tags(tags)
-                        .tag("reason", OperationTags.of(reason))
-                        .register(target));
+                reason -> meters.with("reason", OperationTags.of(reason))
+                        .counter("operation.rejected", "Operations that were not taken"));
         unstarted = register(
                 EnumSet.complementOf(EnumSet.of(OperationOutcome.SUCCEEDED)),
-                outcome -> Counter.builder("coordination.operation.unstarted")
-                        .description("Operations whose body never began")
-                        .tags(tags)
-                        .tag(OperationTags.OUTCOME, OperationTags.of(outcome))
-                        .register(target));
-        stalled = Counter.builder("coordination.operation.stalled")
-                .description("Reports that nothing moved although operations were queued")
-                .tags(tags)
-                .register(target);
+                outcome -> meters.with(OperationTags.OUTCOME, OperationTags.of(outcome))
+                        .counter("operation.unstarted", "Operations whose body never began"));
+        stalled = meters.counter("operation.stalled", "Reports that nothing moved although operations were queued");
     }
 
     private static <K extends Enum<K>, M> Map<K, M> register(Set<K> keys, Function<K, M> meter) {
@@ -112,7 +99,7 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
 
     @Override
     public String tagged(String name) {
-        return byName.of(name).name;
+        return byName.label(name);
     }
 
     @Override
@@ -125,24 +112,17 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
 
     private static final class OfName {
 
-        private final String executor;
-        private final String name;
         /** The timers of operations that succeed are looked up once. */
         private final ConcurrentHashMap<Priority, Timer> succeeded = new ConcurrentHashMap<>();
 
-        private volatile @Nullable MeterRegistry registry;
+        private volatile @Nullable Meters meters;
 
-        OfName(String executor, String name) {
-            this.executor = executor;
-            this.name = name;
-        }
-
-        void registerIn(MeterRegistry target) {
-            registry = target;
+        void registerIn(Meters target) {
+            meters = target;
         }
 
         void over(OperationReport report) {
-            MeterRegistry target = registry;
+            Meters target = meters;
             if (target == null) {
                 return;
             }
@@ -158,27 +138,19 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
         }
 
         void rolledBack(RollbackReport rollback) {
-            MeterRegistry target = registry;
+            Meters target = meters;
             if (target != null) {
-                Timer.builder("coordination.operation.rollback")
-                        .description("How long rollbacks took, with all attempts")
-                        .tag(OperationTags.EXECUTOR, executor)
-                        .tag(OperationTags.NAME, name)
-                        .tag(OperationTags.OUTCOME, OperationTags.outcomeOf(rollback))
-                        .register(target)
+                target.with(OperationTags.OUTCOME, OperationTags.outcomeOf(rollback))
+                        .timer("operation.rollback", "How long rollbacks took, with all attempts")
                         .record(rollback.took());
             }
         }
 
-        private Timer timer(OperationReport report, MeterRegistry target) {
-            return Timer.builder(OperationTags.TIMER)
-                    .description("For how long operations had their turn, undoing included")
-                    .tag(OperationTags.EXECUTOR, executor)
-                    .tag(OperationTags.NAME, name)
-                    .tag(OperationTags.PRIORITY, OperationTags.of(report.priority()))
-                    .tag(OperationTags.OUTCOME, OperationTags.of(report.outcome()))
-                    .tag(OperationTags.ERROR, OperationTags.errorOf(report.failure()))
-                    .register(target);
+        private static Timer timer(OperationReport report, Meters target) {
+            return target.with(OperationTags.PRIORITY, OperationTags.of(report.priority()))
+                    .with(OperationTags.OUTCOME, OperationTags.of(report.outcome()))
+                    .with(OperationTags.ERROR, OperationTags.errorOf(report.failure()))
+                    .timer("operation", "For how long operations had their turn, undoing included");
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.coordination.spring.metrics;
 
+import static io.coordination.spring.metrics.Meters.dashed;
+
 import io.coordination.channel.Cause;
 import io.coordination.channel.Lane;
 import io.coordination.channel.Member;
@@ -7,20 +9,15 @@ import io.coordination.channel.MemberState;
 import io.coordination.channel.PeerChannel;
 import io.coordination.peer.PeerLeaseStore;
 import io.coordination.peer.PeerState;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.TimeGauge;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.TimeUnit;
+import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The meters of links to other instances, and of the vote. */
 public final class PeerMeters {
-
-    private static final String PREFIX = "coordination.peers.";
 
     private final PeerChannel channel;
     private final @Nullable PeerLeaseStore store;
@@ -34,77 +31,59 @@ public final class PeerMeters {
     }
 
     public void bindTo(MeterRegistry registry) {
+        Meters meters = new Meters(registry, "coordination.peers.");
         for (MemberState state : MemberState.values()) {
-            Gauge.builder(PREFIX + "members", channel, links -> count(links, state))
-                    .tag("state", lower(state))
-                    .register(registry);
+            meters.with("state", dashed(state))
+                    .gauge("members", "Other instances", channel, it -> count(it, member -> member.state() == state));
         }
-        Gauge.builder(
-                        PREFIX + "detours",
-                        channel,
-                        links -> links.members().stream()
-                                .filter(member -> member.detour() != null)
-                                .count())
-                .register(registry);
+        meters.gauge("detours", "Links through the store", channel, it -> count(it, member -> member.detour() != null));
         for (String node : listed) {
-            TimeGauge.builder(PREFIX + "round.trip", channel, TimeUnit.NANOSECONDS, links -> roundTrip(links, node))
-                    .tag("node", node)
-                    .register(registry);
+            meters.with("node", node).nanos("round.trip", "The last ping", channel, it -> roundTrip(it, node));
         }
         for (Lane lane : Lane.values()) {
-            Gauge.builder(PREFIX + "queued", channel, links -> links.waiting(lane))
-                    .tag("lane", lower(lane))
-                    .register(registry);
-            FunctionCounter.builder(
-                            PREFIX + "dropped", channel, links -> links.counts().dropped(lane))
-                    .tag("lane", lower(lane))
-                    .register(registry);
+            Meters ofLane = meters.with("lane", dashed(lane));
+            ofLane.gauge("queued", "Messages that wait for a link", channel, it -> it.waiting(lane));
+            ofLane.counter(
+                    "dropped",
+                    "Messages that were not sent",
+                    channel,
+                    it -> it.counts().dropped(lane));
         }
         for (Cause cause : Cause.values()) {
-            FunctionCounter.builder(
-                            PREFIX + "refused", channel, links -> links.counts().refused(cause))
-                    .tag("cause", lower(cause))
-                    .register(registry);
+            meters.with("cause", dashed(cause))
+                    .counter(
+                            "refused",
+                            "Refused connections and input",
+                            channel,
+                            it -> it.counts().refused(cause));
         }
-        FunctionCounter.builder(
-                        PREFIX + "links", channel, links -> links.counts().opened())
-                .register(registry);
-        FunctionCounter.builder(
-                        PREFIX + "dial.failures",
-                        channel,
-                        links -> links.counts().dialFailures())
-                .register(registry);
+        meters.counter("links", "Established links", channel, it -> it.counts().opened());
+        meters.counter(
+                "dial.failures",
+                "Failed attempts to link",
+                channel,
+                it -> it.counts().dialFailures());
         if (store != null) {
             for (PeerState state : PeerState.values()) {
-                Gauge.builder(PREFIX + "vote", store, it -> it.state() == state ? 1 : 0)
-                        .tag("state", lower(state))
-                        .register(registry);
+                meters.with("state", dashed(state))
+                        .gauge("vote", "1 for the state of this voter", store, it -> it.state() == state ? 1 : 0);
             }
-            Gauge.builder(PREFIX + "records", store, PeerLeaseStore::records).register(registry);
-            Gauge.builder(PREFIX + "claims", store, PeerLeaseStore::claims).register(registry);
+            meters.gauge("records", "Locks that this voter remembers", store, PeerLeaseStore::records);
+            meters.gauge("claims", "Requests and leases of this instance", store, PeerLeaseStore::claims);
         }
     }
 
-    private static double count(PeerChannel channel, MemberState state) {
-        return channel.members().stream()
-                .filter(member -> member.state() == state)
-                .count();
+    private static double count(PeerChannel channel, Predicate<Member> counts) {
+        return channel.members().stream().filter(counts).count();
     }
 
     private static double roundTrip(PeerChannel channel, String node) {
         return channel.members().stream()
                 .filter(member -> member.node().equals(node))
                 .map(Member::roundTrip)
-                .mapToDouble(trip -> trip == null ? Double.NaN : nanos(trip))
+                .filter(Objects::nonNull)
+                .mapToDouble(Duration::toNanos)
                 .findFirst()
                 .orElse(Double.NaN);
-    }
-
-    private static double nanos(Duration duration) {
-        return duration.toNanos();
-    }
-
-    private static String lower(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

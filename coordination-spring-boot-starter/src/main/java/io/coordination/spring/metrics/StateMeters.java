@@ -6,13 +6,11 @@ import io.coordination.state.TransitionRecord;
 import io.coordination.state.TransitionStatus;
 import io.micrometer.common.KeyValues;
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
-import java.util.Locale;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,17 +38,16 @@ public final class StateMeters implements StateObserver {
 
     /** Registers the gauges of one state manager. */
     public void show(AtomicStateManager<?, ?> manager, MeterRegistry to) {
+        Meters meters = new Meters(to, PREFIX).with("name", manager.name());
         for (Object state : manager.definition().states()) {
-            Gauge.builder(PREFIX + "current", manager, it -> it.state().equals(state) ? 1 : 0)
-                    .description("1 for the state in which it is")
-                    .tag("name", manager.name())
-                    .tag("state", String.valueOf(state))
-                    .register(to);
+            meters.with("state", String.valueOf(state))
+                    .gauge(
+                            "current",
+                            "1 for the state in which it is",
+                            manager,
+                            it -> it.state().equals(state) ? 1 : 0);
         }
-        Gauge.builder(PREFIX + "queued", manager, AtomicStateManager::waiting)
-                .description("Requests that wait for their turn")
-                .tag("name", manager.name())
-                .register(to);
+        meters.gauge("queued", "Requests that wait for their turn", manager, AtomicStateManager::waiting);
     }
 
     /** A request runs on one thread, from its turn to its end. */
@@ -100,7 +97,7 @@ public final class StateMeters implements StateObserver {
                 "from", String.valueOf(transition.from()),
                 "to", isKnown && transition.to() != null ? transition.to().toString() : NONE,
                 "event", isKnown && transition.event() != null ? transition.event() : NONE,
-                "outcome", transition.status().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+                "outcome", Meters.dashed(transition.status()));
     }
 
     @Override

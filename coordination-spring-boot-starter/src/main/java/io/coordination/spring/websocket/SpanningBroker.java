@@ -24,6 +24,9 @@ import org.springframework.util.AntPathMatcher;
  * subscribers. Safe for any thread.
  */
 public final class SpanningBroker implements ExecutorChannelInterceptor {
+    /** Finds the bean without loading this class, which needs optional libraries. */
+    public static final String BEAN_NAME = "coordinationSpanningBroker";
+
     private final SimpleBrokerMessageHandler broker;
     private final Subscriptions subscriptions;
     private final FrameForwarder frames;

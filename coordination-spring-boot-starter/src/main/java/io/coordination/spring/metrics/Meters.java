@@ -1,0 +1,69 @@
+package io.coordination.spring.metrics;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.TimeGauge;
+import io.micrometer.core.instrument.Timer;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToDoubleFunction;
+
+/** Registers meters that share the beginning of their names, and some tags. A gauge does not keep its source from being collected. */
+record Meters(MeterRegistry registry, String prefix, Tags tags) {
+
+    Meters(MeterRegistry registry, String prefix) {
+        this(registry, prefix, Tags.empty());
+    }
+
+    static String dashed(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    Meters with(String tag, String value) {
+        return new Meters(registry, prefix, tags.and(tag, value));
+    }
+
+    Counter counter(String name, String description) {
+        return Counter.builder(prefix + name)
+                .description(description)
+                .tags(tags)
+                .register(registry);
+    }
+
+    /** For a source that counts by itself. */
+    <T> void counter(String name, String description, T source, ToDoubleFunction<T> count) {
+        FunctionCounter.builder(prefix + name, source, count)
+                .description(description)
+                .tags(tags)
+                .register(registry);
+    }
+
+    Timer timer(String name, String description) {
+        return Timer.builder(prefix + name).description(description).tags(tags).register(registry);
+    }
+
+    <T> void gauge(String name, String description, T source, ToDoubleFunction<T> value) {
+        Gauge.builder(prefix + name, source, value)
+                .description(description)
+                .tags(tags)
+                .register(registry);
+    }
+
+    <T> void bytes(String name, String description, T source, ToDoubleFunction<T> bytes) {
+        Gauge.builder(prefix + name, source, bytes)
+                .description(description)
+                .tags(tags)
+                .baseUnit("bytes")
+                .register(registry);
+    }
+
+    <T> void nanos(String name, String description, T source, ToDoubleFunction<T> nanos) {
+        TimeGauge.builder(prefix + name, source, TimeUnit.NANOSECONDS, nanos)
+                .description(description)
+                .tags(tags)
+                .register(registry);
+    }
+}

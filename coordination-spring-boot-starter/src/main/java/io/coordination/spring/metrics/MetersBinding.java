@@ -1,0 +1,104 @@
+package io.coordination.spring.metrics;
+
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.KeptDeadLetters;
+import io.coordination.causal.Outbox;
+import io.coordination.channel.PeerChannel;
+import io.coordination.election.InstanceCoordinator;
+import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.peer.PeerLeaseStore;
+import io.coordination.spring.websocket.SpanningBroker;
+import io.coordination.state.AtomicStateManager;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
+import java.util.function.Consumer;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+
+/** Registers the meters of all parts. It waits for all other beans, as the registry and its filters depend on many of them. */
+public final class MetersBinding implements SmartInitializingSingleton {
+
+    private final BeanFactory beans;
+    private final String executor;
+    private final List<String> listed;
+
+    /**
+     * @param executor the name of the executor of operations
+     * @param listed node ids of the other instances that get meters of their own
+     */
+    public MetersBinding(BeanFactory beans, String executor, List<String> listed) {
+        this.beans = beans;
+        this.executor = executor;
+        this.listed = listed;
+    }
+
+    @Override
+    public void afterSingletonsInstantiated() {
+        MeterRegistry registry = beans.getBean(MeterRegistry.class);
+        beans.getBean(LockMeters.class).bindTo(registry);
+        PeerLeaseStore store = beans.getBeanProvider(PeerLeaseStore.class).getIfAvailable();
+        beans.getBeanProvider(PeerChannel.class)
+                .ifAvailable(channel -> new PeerMeters(channel, store, listed).bindTo(registry));
+
+        beans.getBean(OperationMeters.class).bindTo(registry);
+        ifUnique(AtomicOperationExecutor.class, it -> new OperationGauges(executor, it).bindTo(registry));
+
+        StateMeters states = beans.getBean(StateMeters.class);
+        states.bindTo(registry);
+        beans.getBeanProvider(AtomicStateManager.class).forEach(manager -> states.show(manager, registry));
+
+        // By name, as its class needs optional libraries
+        if (beans.containsBean(SpanningBroker.BEAN_NAME)) {
+            Browsers.bind(beans, new Meters(registry, "coordination.websocket."));
+        }
+
+        bindMessages(registry);
+        ifUnique(
+                InstanceCoordinator.class,
+                it -> beans.getBean(ElectionMeters.class).bindTo(registry, it));
+    }
+
+    private void bindMessages(MeterRegistry registry) {
+        beans.getBean(MessageMeters.class).bindTo(registry);
+        ifUnique(CrossInstanceSynchronizer.class, it -> new MessageGauges(it, listed).bindTo(registry));
+        Meters meters = new Meters(registry, MessageMeters.PREFIX);
+        ifUnique(
+                KeptDeadLetters.class,
+                kept -> meters.gauge(
+                        "dead.letters.kept",
+                        "Dead letters that can be given again",
+                        kept,
+                        it -> it.letters().size()));
+        ifUnique(
+                Outbox.class,
+                outbox -> meters.gauge(
+                        "outbox", "Durable messages that not all instances have handled", outbox, Outbox::size));
+    }
+
+    private <T> void ifUnique(Class<T> type, Consumer<T> bind) {
+        beans.getBeanProvider(type).ifUnique(bind);
+    }
+
+    /** A class of its own, as Spring's broker is optional. */
+    private static final class Browsers {
+
+        static void bind(BeanFactory beans, Meters meters) {
+            SpanningBroker broker = beans.getBeanProvider(SpanningBroker.class).getIfAvailable();
+            if (broker == null) {
+                return;
+            }
+            String frames = "Frames for browsers between this instance and others";
+            meters.with("outcome", "sent")
+                    .counter("frames", frames, broker, it -> it.counts().sent());
+            meters.with("outcome", "received")
+                    .counter("frames", frames, broker, it -> it.counts().received());
+            meters.with("outcome", "dropped")
+                    .counter("frames", frames, broker, it -> it.counts().dropped());
+            meters.counter(
+                    "subscriptions.refused",
+                    "Subscriptions that other instances were not told of",
+                    broker,
+                    it -> it.counts().refusedSubscriptions());
+        }
+    }
+}
