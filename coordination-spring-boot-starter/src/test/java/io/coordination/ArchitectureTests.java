@@ -90,6 +90,7 @@ class ArchitectureTests {
             io.coordination.spring.actuate.OperationTotals
             io.coordination.spring.actuate.OperationsReport
             io.coordination.spring.actuate.OperationsView
+            io.coordination.spring.actuate.Operator
             io.coordination.spring.actuate.PeerReport
             io.coordination.spring.actuate.PeerStatus
             io.coordination.spring.actuate.StateRow

@@ -3,13 +3,11 @@ package io.coordination.spring.actuate;
 import io.coordination.causal.DeadLetter;
 import io.coordination.causal.KeptDeadLetters;
 import io.coordination.causal.MessageRefusedException;
-import java.security.Principal;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -62,11 +60,9 @@ public final class DeadLettersEndpoint {
         } catch (MessageRefusedException | IllegalStateException refused) {
             outcome = "The others are kept: " + Words.of(refused);
         }
-        Principal principal = security.getPrincipal();
-        String operator = principal == null ? "anonymous" : principal.getName();
-        log.warn("{} dead letters are given to {} again by order of {}.", given, subscriber, operator);
-        events.publishEvent(new AuditApplicationEvent(
-                operator, AUDIT_TYPE, Map.of("subscriber", subscriber, "given", given, "outcome", outcome)));
+        Operator operator = Operator.of(security);
+        log.warn("{} dead letters are given to {} again by order of {}.", given, subscriber, operator.name());
+        operator.audit(events, AUDIT_TYPE, Map.of("subscriber", subscriber, "given", given, "outcome", outcome));
         return new GivenAgain(given, outcome);
     }
 }

@@ -7,14 +7,12 @@ import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.spring.actuate.CoordinationReport.HolderRow;
-import java.security.Principal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
@@ -63,36 +61,23 @@ public final class LockReleaseEndpoint {
         if (loss == null) {
             return new Released(false, resource.name(), resource.key(), null, null, whoHolds(resource));
         }
-        Principal principal = security.getPrincipal();
-        String operator = principal == null ? "anonymous" : principal.getName();
+        Operator operator = Operator.of(security);
+        String token = loss.token().toString();
         log.warn(
                 "The lease on {} with token {} was taken away from {} by order of {}.",
                 resource,
-                loss.token(),
+                token,
                 loss.holder(),
-                operator);
+                operator.name());
         String outcome = shutOut(loss);
-        events.publishEvent(new AuditApplicationEvent(
-                operator,
-                AUDIT_TYPE,
-                Map.of(
-                        "name",
-                        resource.name(),
-                        "key",
-                        resource.key(),
-                        "holder",
-                        loss.holder().toString(),
-                        "token",
-                        loss.token().toString(),
-                        "outcome",
-                        outcome)));
-        return new Released(
-                true,
-                resource.name(),
-                resource.key(),
-                HolderRow.of(loss.holder()),
-                loss.token().toString(),
-                outcome);
+        Map<String, Object> order = Map.of(
+                "name", resource.name(),
+                "key", resource.key(),
+                "holder", loss.holder().toString(),
+                "token", token,
+                "outcome", outcome);
+        operator.audit(events, AUDIT_TYPE, order);
+        return new Released(true, resource.name(), resource.key(), HolderRow.of(loss.holder()), token, outcome);
     }
 
     private static Resource resource(String name, @Nullable String key) {

@@ -33,9 +33,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationEventPublisher;
 
-/** Publishes all application events of coordination, on threads that listeners may block. */
+/**
+ * Publishes all application events of coordination; unless a method says otherwise, on threads that listeners may block. Only audit events need
+ * Actuator, and so come from its {@code Operator}.
+ */
 final class ApplicationEvents implements LockObserver, OperationObserver, MessageObserver, StateObserver {
 
     static final int MOST_WAITING_MESSAGES = 1_000;
@@ -107,6 +112,11 @@ final class ApplicationEvents implements LockObserver, OperationObserver, Messag
 
     void memberChanged(MemberChange change) {
         members.add(change);
+    }
+
+    /** Publishes on the calling thread, with this object as the source. */
+    void readinessChanged(ReadinessState state) {
+        AvailabilityChangeEvent.publish(publisher, this, state);
     }
 
     /**

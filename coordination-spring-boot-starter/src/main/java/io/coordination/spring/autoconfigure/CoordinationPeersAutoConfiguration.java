@@ -119,23 +119,15 @@ public final class CoordinationPeersAutoConfiguration {
             ObjectProvider<PeerStatus> peers,
             OwnProcess own,
             ApplicationAvailability availability,
-            ApplicationContext context) {
-        return new PeerReadiness(peers, own, availability, context);
+            ApplicationEvents events) {
+        return new PeerReadiness(peers, own, availability, events);
     }
 
     @Bean
     PeerStatus coordinationPeerStatus(
-            OwnProcess own,
-            PeerGroup group,
-            Channel channel,
-            ObjectProvider<PeerLeaseStore> store) {
+            OwnProcess own, PeerGroup group, Channel channel, ObjectProvider<PeerLeaseStore> store) {
         return new PeerStatus(
-                own.nodeId(),
-                own.cluster(),
-                group,
-                channel,
-                store.getIfAvailable(),
-                own.directory() != null);
+                own.nodeId(), own.cluster(), group, channel, store.getIfAvailable(), own.directory() != null);
     }
 
     @Bean

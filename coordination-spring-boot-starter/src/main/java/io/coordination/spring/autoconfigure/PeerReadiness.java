@@ -8,7 +8,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 
 /**
@@ -26,7 +25,7 @@ final class PeerReadiness implements ApplicationListener<AvailabilityChangeEvent
     private final ObjectProvider<PeerStatus> peers;
     private final OwnProcess own;
     private final ApplicationAvailability availability;
-    private final ApplicationContext context;
+    private final ApplicationEvents events;
     private final AtomicLong decisions = new AtomicLong();
     private final long madeAt;
 
@@ -34,24 +33,24 @@ final class PeerReadiness implements ApplicationListener<AvailabilityChangeEvent
             ObjectProvider<PeerStatus> peers,
             OwnProcess own,
             ApplicationAvailability availability,
-            ApplicationContext context) {
+            ApplicationEvents events) {
         this.peers = peers;
         this.madeAt = own.time().now().nanos();
         this.own = own;
         this.availability = availability;
-        this.context = context;
+        this.events = events;
     }
 
     @Override
     public void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {
-        if (event.getSource() == this) {
+        if (event.getSource() == events) {
             return;
         }
         // The application has decided, or Spring Boot at the end of the start
         long decision = decisions.incrementAndGet();
         if (event.getState() == ReadinessState.ACCEPTING_TRAFFIC && !isReady()) {
-            publish(ReadinessState.REFUSING_TRAFFIC);
-            later(() -> look(decision));
+            events.readinessChanged(ReadinessState.REFUSING_TRAFFIC);
+            lookLater(decision);
         }
     }
 
@@ -60,30 +59,23 @@ final class PeerReadiness implements ApplicationListener<AvailabilityChangeEvent
             return;
         }
         if (isReady()) {
-            publish(ReadinessState.ACCEPTING_TRAFFIC);
+            events.readinessChanged(ReadinessState.ACCEPTING_TRAFFIC);
             return;
         }
         // A listener behind this one may have seen the old state last
         if (availability.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC) {
-            publish(ReadinessState.REFUSING_TRAFFIC);
+            events.readinessChanged(ReadinessState.REFUSING_TRAFFIC);
         }
-        later(() -> look(decision));
+        lookLater(decision);
     }
 
-    private void later(Runnable action) {
-        var unused = own.scheduler().at(own.time().now().nanos() + LOOK, action);
+    private void lookLater(long decision) {
+        var unused = own.scheduler().at(own.time().now().nanos() + LOOK, () -> look(decision));
     }
 
     private boolean isReady() {
         PeerStatus status = peers.getObject();
-        return status.state() == PeerState.READY && (status.hasQuorum() || isWaitingForTooLong());
-    }
-
-    private boolean isWaitingForTooLong() {
-        return own.time().now().nanos() - madeAt > LONGEST_WAIT_FOR_LINKS;
-    }
-
-    private void publish(ReadinessState state) {
-        AvailabilityChangeEvent.publish(context, this, state);
+        boolean hasWaitedEnough = own.time().now().nanos() - madeAt > LONGEST_WAIT_FOR_LINKS;
+        return status.state() == PeerState.READY && (status.hasQuorum() || hasWaitedEnough);
     }
 }

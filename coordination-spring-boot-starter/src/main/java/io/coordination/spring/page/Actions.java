@@ -11,17 +11,15 @@ import io.coordination.operation.Operation;
 import io.coordination.operation.RollbackReport;
 import io.coordination.spring.actuate.DeadLettersEndpoint;
 import io.coordination.spring.actuate.LockReleaseEndpoint;
+import io.coordination.spring.actuate.Operator;
 import io.coordination.spring.page.Snapshot.Action;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.Principal;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
-import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.context.ApplicationContext;
 
 /**
@@ -50,14 +48,14 @@ record Actions(
                 (user + " ordered " + action.action() + " of " + action.target() + ".").replaceAll("\\p{Cntrl}", " ");
         log.warn("{}", order);
         timeline.add(order);
-        beans.publishEvent(new AuditApplicationEvent(
-                user, "COORDINATION_ACTION", Map.of("action", action.action(), "target", action.target())));
+        Operator operator = new Operator(user);
+        operator.audit(beans, "COORDINATION_ACTION", Map.of("action", action.action(), "target", action.target()));
         return switch (action.action()) {
-            case Action.RELEASE -> release(action.target(), new Operator(() -> user));
+            case Action.RELEASE -> release(action.target(), operator);
             case Action.STEP_DOWN -> stepDown(action.target());
             case Action.GIVE_AGAIN ->
                 new DeadLettersEndpoint(beans.getBean(KeptDeadLetters.class), beans)
-                        .giveAgain(action.target(), null, new Operator(() -> user))
+                        .giveAgain(action.target(), null, operator)
                         .outcome();
             case Action.UNDO_AGAIN -> undoAgain(Long.parseLong(action.target()));
             default -> "Refused: there is no such action.";
@@ -103,13 +101,6 @@ record Actions(
             timeline.failedRollbacks.put(number, report);
             log.warn("The repeated rollback has failed.", failure);
             return "The undo has failed again: " + settings.shown(failure);
-        }
-    }
-
-    private record Operator(Principal getPrincipal) implements SecurityContext {
-        @Override
-        public boolean isUserInRole(String role) {
-            return false;
         }
     }
 }

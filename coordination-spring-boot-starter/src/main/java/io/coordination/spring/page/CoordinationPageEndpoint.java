@@ -3,9 +3,9 @@ package io.coordination.spring.page;
 import io.coordination.channel.Channel;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.runtime.SecureNonces;
+import io.coordination.spring.actuate.Operator;
 import io.coordination.spring.page.Question.Answer;
 import io.coordination.spring.page.Snapshot.Action;
-import java.security.Principal;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -93,17 +93,9 @@ public final class CoordinationPageEndpoint {
         if (!settings.actions()) {
             throw refused("Actions are off. Set coordination.page.actions=true.");
         }
-        Principal user = security.getPrincipal();
-        Answer answer = instances
-                .ask(
-                        List.of(node),
-                        new Question(
-                                "",
-                                Set.of(),
-                                new Action(bounded(action), bounded(node), bounded(target), bounded(token)),
-                                user == null ? "anonymous" : user.getName()),
-                        FOR_AN_ACTION)
-                .get(node);
+        Action order = new Action(bounded(action), bounded(node), bounded(target), bounded(token));
+        Question question = new Question("", Set.of(), order, Operator.of(security).name());
+        Answer answer = instances.ask(List.of(node), question, FOR_AN_ACTION).get(node);
         return Map.of(
                 "outcome",
                 answer == null
