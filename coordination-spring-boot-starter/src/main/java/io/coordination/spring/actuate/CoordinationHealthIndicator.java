@@ -11,7 +11,6 @@ import io.coordination.peer.PeerState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -138,12 +137,10 @@ public final class CoordinationHealthIndicator extends AbstractHealthIndicator {
                     + ". Give each instance its own coordination.node-id, and restart this one.");
         } else if (!peers.hasQuorum()) {
             builder.down();
-            problems.add("Locks are not obtained: " + peers.quorum() + " of " + peers.voters()
-                    + " voters have to agree, and only " + peers.votersUp() + " can be asked. Silent: "
-                    + String.join(", ", peers.silentVoters()) + "." + peers.whySilent());
+            problems.add(peers.withoutQuorum());
         }
-        builder.withDetail("state", state.name().toLowerCase(Locale.ROOT))
-                .withDetail("votersUp", peers.votersUp() + " of " + peers.voters())
+        builder.withDetail("state", Words.of(state))
+                .withDetail("votersUp", peers.votersUpInWords())
                 .withDetail("tokensRiseBy", peers.tokensRiseBy());
     }
 }

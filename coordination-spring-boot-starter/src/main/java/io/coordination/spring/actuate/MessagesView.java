@@ -27,6 +27,8 @@ public final class MessagesView {
     /** @param name of a topic or subscriber; null for all */
     MessagesReport report(@Nullable String name, int most) {
         MessagesStatus status = synchronizer.status();
+        List<DeadLetterRow> deadLetters = history == null ? List.of() : history.deadLetters();
+        List<SkippedRow> skipped = history == null ? List.of() : history.skipped();
         return new MessagesReport(
                 status.process().toString(),
                 Words.of(status.state()),
@@ -39,11 +41,11 @@ public final class MessagesView {
                         .limit(most)
                         .toList(),
                 status.heldBack().stream().map(HeldBackRow::of).limit(most).toList(),
-                deadLetters().stream()
+                deadLetters.stream()
                         .filter(letter -> isNamed(name, letter.subscriber(), letter.topic()))
                         .limit(most)
                         .toList(),
-                skipped().stream().limit(most).toList());
+                skipped.stream().limit(most).toList());
     }
 
     /** The state, with an explanation. */
@@ -67,14 +69,6 @@ public final class MessagesView {
                 .map(Object::toString)
                 .collect(Collectors.joining(", "));
         return behind.isEmpty() ? "" : "; went on without " + behind + ", which was silent or behind for too long";
-    }
-
-    private List<DeadLetterRow> deadLetters() {
-        return history == null ? List.of() : history.deadLetters();
-    }
-
-    private List<SkippedRow> skipped() {
-        return history == null ? List.of() : history.skipped();
     }
 
     private static boolean isNamed(@Nullable String name, String subscriber, String topic) {

@@ -23,7 +23,8 @@ public final class OperationsView {
     }
 
     OperationsReport report(@Nullable String name, int most) {
-        List<EndedRow> ended = remembered().stream()
+        List<EndedRow> remembered = history == null ? List.of() : history.newestFirst();
+        List<EndedRow> ended = remembered.stream()
                 .filter(operation -> name == null || operation.name().equals(name))
                 .toList();
         return new OperationsReport(
@@ -36,10 +37,6 @@ public final class OperationsView {
                         .toList(),
                 ended.stream().limit(most).toList(),
                 OperationsReport.TimesRow.of(ended).stream().limit(most).toList());
-    }
-
-    private List<EndedRow> remembered() {
-        return history == null ? List.of() : history.newestFirst();
     }
 
     OperationCounts counts() {

@@ -5,7 +5,6 @@ import io.coordination.channel.Member;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -62,16 +61,17 @@ public record PeerReport(
         }
 
         static MemberRow of(Member member) {
+            String way = member.detour() == null ? "direct" : "store";
             return new MemberRow(
                     member.node(),
                     member.process() == null ? null : member.process().toString(),
-                    member.state().name().toLowerCase(Locale.ROOT),
+                    Words.of(member.state()),
                     member.address(),
                     member.roundTrip(),
                     member.clockDifference(),
                     member.sameGroup(),
                     member.problem(),
-                    member.linked() == null ? null : member.detour() == null ? "direct" : "store",
+                    member.linked() == null ? null : way,
                     member.detour());
         }
     }

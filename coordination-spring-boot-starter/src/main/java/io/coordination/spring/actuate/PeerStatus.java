@@ -8,7 +8,6 @@ import io.coordination.peer.PeerGroup;
 import io.coordination.peer.PeerLeaseStore;
 import io.coordination.peer.PeerState;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +63,7 @@ public final class PeerStatus {
     PeerReport report() {
         return new PeerReport(
                 cluster,
-                store == null ? null : store.state().name().toLowerCase(Locale.ROOT),
+                store == null ? null : Words.of(store.state()),
                 voters,
                 channel.members().stream().map(PeerReport.MemberRow::of).toList(),
                 store == null ? Map.of() : store.refusals());
@@ -81,12 +80,12 @@ public final class PeerStatus {
     }
 
     /** Includes this instance if it has a vote. */
-    int votersUp() {
-        return voters() - silentVoters().size();
+    private int votersUp() {
+        return voters.size() - silentVoters().size();
     }
 
     /** Voters without a link. */
-    List<String> silentVoters() {
+    private List<String> silentVoters() {
         List<String> up = channel.members().stream()
                 .filter(member -> member.state() == MemberState.UP && !Boolean.FALSE.equals(member.sameGroup()))
                 .map(Member::node)
@@ -96,13 +95,15 @@ public final class PeerStatus {
                 .toList();
     }
 
-    /** Known reasons for missing links; may be empty. */
-    String whySilent() {
+    /** Why no majority can be asked, with the known reasons for missing links. */
+    String withoutQuorum() {
         List<String> silent = silentVoters();
-        return channel.members().stream()
+        String reasons = channel.members().stream()
                 .filter(member -> silent.contains(member.node()) && member.problem() != null)
                 .map(member -> " " + member.node() + ": " + member.problem())
                 .collect(Collectors.joining());
+        return "Locks are not obtained: " + quorum + " of " + voters.size() + " voters have to agree, and only "
+                + votersUp() + " can be asked. Silent: " + String.join(", ", silent) + "." + reasons;
     }
 
     /** {@return whether there are links to a majority of the voters; true if another store arbitrates} */
@@ -110,13 +111,8 @@ public final class PeerStatus {
         return store == null || votersUp() >= quorum;
     }
 
-    /** The number of voters that have to agree. */
-    int quorum() {
-        return quorum;
-    }
-
-    int voters() {
-        return voters.size();
+    String votersUpInWords() {
+        return votersUp() + " of " + voters.size();
     }
 
     /** Why tokens still rise after a restart of all voters. */

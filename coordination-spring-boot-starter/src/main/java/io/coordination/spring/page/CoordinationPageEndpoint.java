@@ -50,6 +50,7 @@ public final class CoordinationPageEndpoint {
                 node,
                 beans.getEnvironment().getProperty("spring.application.version", "unknown"),
                 beans,
+                settings,
                 new LockReader(node, locks, settings, timeline, beans.getBean(OpenTransactions.class)),
                 token);
         instances = new Instances(channel, own, new Actions(beans, locks, timeline, settings, token));
@@ -94,7 +95,8 @@ public final class CoordinationPageEndpoint {
             throw refused("Actions are off. Set coordination.page.actions=true.");
         }
         Action order = new Action(bounded(action), bounded(node), bounded(target), bounded(token));
-        Question question = new Question("", Set.of(), order, Operator.of(security).name());
+        Question question =
+                new Question("", Set.of(), order, Operator.of(security).name());
         Answer answer = instances.ask(List.of(node), question, FOR_AN_ACTION).get(node);
         return Map.of(
                 "outcome",

@@ -53,7 +53,7 @@ final class Instances {
     private final Actions actions;
     private final Executor looks = Workers.atMost(2, 512, "coordination-page");
 
-    /** Apart, as actions may block. */
+    /** Actions have their own threads, as they may block. */
     private final Executor orders = Workers.atMost(2, 8, "coordination-page-action");
 
     private final AtomicLong numbers = new AtomicLong();
@@ -70,7 +70,7 @@ final class Instances {
         looks.execute(() -> read(write(new Answer(null, null)), Answer.class));
     }
 
-    /** All that this instance knows of, and itself. */
+    /** The node ids of all known instances, this one included. */
     List<String> nodes() {
         return Stream.concat(
                         channel == null

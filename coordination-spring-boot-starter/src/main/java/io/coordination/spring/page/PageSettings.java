@@ -25,8 +25,10 @@ public record PageSettings(
     String shown(@Nullable String data) {
         if (data == null || data.isEmpty()) {
             return "";
+        } else if (hideData) {
+            return "(hidden)";
         }
-        return hideData ? "(hidden)" : data.length() > LONGEST ? data.substring(0, LONGEST) + "…" : data;
+        return data.length() > LONGEST ? data.substring(0, LONGEST) + "…" : data;
     }
 
     String shown(Resource resource) {

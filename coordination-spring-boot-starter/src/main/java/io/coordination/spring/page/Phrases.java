@@ -16,9 +16,12 @@ final class Phrases {
 
     static String time(long millis) {
         long seconds = millis / 1_000;
-        return seconds == 0
-                ? millis + " ms"
-                : seconds < 120 ? seconds + " s" : seconds < 7_200 ? seconds / 60 + " min" : seconds / 3_600 + " h";
+        if (seconds == 0) {
+            return millis + " ms";
+        } else if (seconds < 120) {
+            return seconds + " s";
+        }
+        return seconds < 7_200 ? seconds / 60 + " min" : seconds / 3_600 + " h";
     }
 
     /** Begins where the thread entered the JDK: its inner frames would push those of the application out of view. */

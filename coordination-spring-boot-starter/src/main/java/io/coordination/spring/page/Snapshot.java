@@ -32,7 +32,7 @@ record Snapshot(
             @Nullable String problem,
             @Nullable String detour) {}
 
-    /** @param heldBy the holder that the store has named, for want of a better one */
+    /** @param heldBy the node of the holder, or else the holder that the store has named */
     record Lock(
             String name,
             String key,

@@ -34,12 +34,13 @@ record SnapshotReader(
         String node,
         String version,
         BeanFactory beans,
+        PageSettings settings,
         LockReader locks,
         @Nullable String token) {
 
     Snapshot read(Question question, int most) {
         List<LockStatus> all = locks.locks().locks();
-        PageSettings settings = locks.settings();
+
         List<DeadLetter> letters = each(KeptDeadLetters.class)
                 .flatMap(kept -> kept.letters().stream())
                 .toList();
@@ -104,8 +105,8 @@ record SnapshotReader(
     }
 
     private Stream<Problem> withoutLeader() {
-        return groups().filter(group -> group.leader() == null
-                        && group.unchangedFor().compareTo(locks.settings().slow()) >= 0)
+        return groups().filter(
+                        group -> group.leader() == null && group.unchangedFor().compareTo(settings.slow()) >= 0)
                 .map(group -> new Problem(
                         "leader " + group.group(),
                         group.group() + " has had no leader for "
@@ -124,7 +125,7 @@ record SnapshotReader(
                                 "store " + node,
                                 "The store did not answer the last call of " + node + ".",
                                 "Check the server and the connection pool. Locks work again when it answers.",
-                                Map.of("Failure", locks.settings().shown(failure)),
+                                Map.of("Failure", settings.shown(failure)),
                                 null)),
                 each(Discovery.class)
                         .map(Discovery::problem)
@@ -160,8 +161,7 @@ record SnapshotReader(
                     Map<String, String> details = new LinkedHashMap<>();
                     details.put("Last message", last.id() + ", after " + last.attempts() + " attempts");
                     details.put(
-                            "Payload",
-                            locks.settings().shown(new String(last.payload().bytes(), StandardCharsets.UTF_8)));
+                            "Payload", settings.shown(new String(last.payload().bytes(), StandardCharsets.UTF_8)));
                     details.put(
                             "Stack",
                             String.join("\n", Phrases.stack(last.cause().getStackTrace())));
@@ -169,7 +169,7 @@ record SnapshotReader(
                             "letters " + node + last.subscriber(),
                             last.subscriber() + " on " + node + " gave up " + letters.size()
                                     + (letters.size() == 1 ? " message" : " messages") + " of " + last.topic() + ": "
-                                    + locks.settings().shown(last.cause()),
+                                    + settings.shown(last.cause()),
                             "Correct the cause, then give the messages again.",
                             details,
                             Action.of(Action.GIVE_AGAIN, node, last.subscriber(), token));
@@ -179,21 +179,16 @@ record SnapshotReader(
     private Stream<Problem> rollbacks() {
         return locks.timeline().failedRollbacks.descendingMap().entrySet().stream()
                 .map(entry -> {
+                    String number = entry.getKey().toString();
                     RollbackReport report = entry.getValue();
                     Throwable failure = Objects.requireNonNull(report.failure());
                     return new Problem(
-                            "rollback " + node + entry.getKey(),
-                            report.name() + " " + locks.settings().shown(report.id()) + " on " + node
-                                    + " was not undone: " + locks.settings().shown(failure),
+                            "rollback " + node + number,
+                            report.name() + " " + settings.shown(report.id()) + " on " + node + " was not undone: "
+                                    + settings.shown(failure),
                             "Correct the cause, then repeat the undo, or do it by hand.",
                             Map.of("Stack", String.join("\n", Phrases.stack(failure.getStackTrace()))),
-                            report.again() == null
-                                    ? null
-                                    : Action.of(
-                                            Action.UNDO_AGAIN,
-                                            node,
-                                            entry.getKey().toString(),
-                                            token));
+                            report.again() == null ? null : Action.of(Action.UNDO_AGAIN, node, number, token));
                 });
     }
 }

@@ -75,7 +75,7 @@ final class WaitGraph {
                         .toList());
     }
 
-    /** Of the holder, or else of the first waiter. */
+    /** How long the holder has held it, or else how long the first waiter has waited. */
     private static long millis(Lock lock) {
         return lock.holder() != null
                 ? lock.holder().millis()
