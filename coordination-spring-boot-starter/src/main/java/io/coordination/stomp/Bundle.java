@@ -24,7 +24,7 @@ final class Bundle extends WireReader {
     private static final int LONGEST_DESTINATION = 32;
     private static final int LONGEST_HEAD = 64;
 
-    /** Of the message before. It holds for a message with an empty destination. */
+    /** The destination of the previous message. A message with an empty destination has the same one. */
     private @Nullable Destination last;
 
     private Bundle(Body body) {

@@ -72,7 +72,7 @@ final class Dialer {
         loop.execute(() -> listener.closed(reason));
     }
 
-    /** With the path of the hub, if there is none. */
+    /** Adds the path of the hub to an address without a path. */
     static URI target(URI address) {
         String path = address.getPath();
         if (address.getHost() == null || !SCHEMES.contains(String.valueOf(address.getScheme()))) {
@@ -145,7 +145,8 @@ final class Dialer {
             this.target = target;
             this.listener = listener;
             this.isSecure = target.getScheme().equals("wss");
-            this.port = target.getPort() >= 0 ? target.getPort() : isSecure ? 443 : 80;
+            int usualPort = isSecure ? 443 : 80;
+            this.port = target.getPort() >= 0 ? target.getPort() : usualPort;
         }
 
         void begin(InetAddress address) {

@@ -53,18 +53,21 @@ public final class DirectLinks implements DirectTransport {
             return;
         }
         URI given = advertised == null ? null : parse(advertised);
-        InetAddress bound = transport.settings.address();
-        List<String> hosts = given != null
-                ? List.of(given.getHost())
-                : bound != null && !bound.isAnyLocalAddress()
-                        ? List.of(MachineAddresses.host(bound))
-                        : machine.toRegister();
         int port = given != null && given.getPort() > 0 ? given.getPort() : transport.port();
         String scheme = transport.settings.tls() == null ? "ws://" : "wss://";
-        addresses = hosts.stream()
+        addresses = hosts(given, transport.settings.address()).stream()
                 .map(host -> URI.create(scheme + host + ":" + port))
                 .toList();
         log.info("Other instances find this one in the store, and link at {}", addresses);
+    }
+
+    private List<String> hosts(@Nullable URI given, @Nullable InetAddress bound) {
+        if (given != null) {
+            return List.of(given.getHost());
+        }
+        return bound == null || bound.isAnyLocalAddress()
+                ? machine.toRegister()
+                : List.of(MachineAddresses.host(bound));
     }
 
     @Override

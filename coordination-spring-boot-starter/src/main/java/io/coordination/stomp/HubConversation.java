@@ -18,7 +18,7 @@ final class HubConversation implements Conversation {
 
     private static final Pattern HEART_BEAT = Pattern.compile("[0-9]{1,9},[0-9]{1,9}");
 
-    /** Their ids, by destination. */
+    /** The ids of the subscriptions, by destination. */
     private final Map<String, String> subscriptions = new ConcurrentHashMap<>();
 
     private final AtomicLong messages = new AtomicLong();

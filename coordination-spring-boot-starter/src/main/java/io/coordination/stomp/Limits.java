@@ -31,10 +31,10 @@ final class Limits {
     static final Duration LONGEST_HEART_BEAT = Duration.ofMinutes(1);
     static final Duration CONNECT = Duration.ofSeconds(5);
 
-    /** Within which the other end has to take a message. */
+    /** The other end has to take a message within this time. */
     static final Duration SEND = Duration.ofSeconds(10);
 
-    /** Within which the other end has to answer a close frame. */
+    /** The other end has to answer a close frame within this time. */
     static final Duration FAREWELL = Duration.ofSeconds(2);
 
     private Limits() {}

@@ -19,7 +19,7 @@ import java.util.Set;
  * receiver that misses one asks for all facts again. Pure; not safe for several threads.
  */
 final class ReplicatedSet {
-    /** Of all words of a fact. */
+    /** The most characters in all words of a fact. */
     static final int LONGEST_FACT = 4_096;
 
     static final int MOST_FACTS = 500_000;
@@ -39,7 +39,7 @@ final class ReplicatedSet {
     }
 
     private static final class Other {
-        /** Own facts of which it has the opposite. */
+        /** Own facts whose addition or removal it has not been sent yet. */
         final Set<List<String>> unsent = new LinkedHashSet<>();
 
         final Set<List<String>> facts = new HashSet<>();
