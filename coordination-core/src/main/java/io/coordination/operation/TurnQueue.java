@@ -9,12 +9,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Operations that need only a slot, in order. Operations of one key have a lane of their own. Only the first of a lane
+ * Operations that need only a slot, in order. Operations of one key have a queue of their own. Only the first of it
  * is a candidate, and only while the key is free. So a taken key does not hold up operations without it.
  */
 final class TurnQueue {
 
-    private static final class Lane {
+    private static final class KeyQueue {
         final TreeSet<Turn> queued;
         /** Turns that run and need this key as well. They come before queued operations, which have no slot yet. */
         final Deque<Turn> wanted = new ArrayDeque<>(0);
@@ -22,7 +22,7 @@ final class TurnQueue {
         @Nullable
         Turn holder;
 
-        Lane(Comparator<Turn> order) {
+        KeyQueue(Comparator<Turn> order) {
             queued = new TreeSet<>(order);
         }
 
@@ -33,7 +33,7 @@ final class TurnQueue {
 
     private final Comparator<Turn> order;
     private final TreeSet<Turn> ready;
-    private final Map<String, Lane> lanes = new HashMap<>();
+    private final Map<String, KeyQueue> byKey = new HashMap<>();
     private final int[] sizes = new int[Priority.LEVELS];
 
     TurnQueue(Comparator<Turn> order) {
@@ -52,10 +52,10 @@ final class TurnQueue {
             ready.add(turn);
             return;
         }
-        Lane lane = lane(turn.key);
-        lane.queued.add(turn);
-        if (lane.holder == null && lane.queued.first() == turn) {
-            Turn before = lane.queued.higher(turn);
+        KeyQueue ofKey = queueOf(turn.key);
+        ofKey.queued.add(turn);
+        if (ofKey.holder == null && ofKey.queued.first() == turn) {
+            Turn before = ofKey.queued.higher(turn);
             if (before != null) {
                 ready.remove(before);
             }
@@ -69,69 +69,69 @@ final class TurnQueue {
             ready.remove(turn);
             return;
         }
-        Lane lane = lane(turn.key);
-        boolean wasFirst = lane.holder == null && lane.queued.first() == turn;
-        lane.queued.remove(turn);
+        KeyQueue ofKey = queueOf(turn.key);
+        boolean wasFirst = ofKey.holder == null && ofKey.queued.first() == turn;
+        ofKey.queued.remove(turn);
         if (wasFirst) {
             ready.remove(turn);
-            offerFirst(lane);
+            offerFirst(ofKey);
         }
-        dropIfUnused(turn.key, lane);
+        dropIfUnused(turn.key, ofKey);
     }
 
     @Nullable
     Turn holder(String key) {
-        Lane lane = lanes.get(key);
-        return lane == null ? null : lane.holder;
+        KeyQueue ofKey = byKey.get(key);
+        return ofKey == null ? null : ofKey.holder;
     }
 
     void take(String key, Turn root) {
-        Lane lane = lane(key);
-        if (!lane.queued.isEmpty()) {
-            ready.remove(lane.queued.first());
+        KeyQueue ofKey = queueOf(key);
+        if (!ofKey.queued.isEmpty()) {
+            ready.remove(ofKey.queued.first());
         }
-        lane.holder = root;
+        ofKey.holder = root;
         root.keys = Turn.with(root.keys, key);
     }
 
     /** Gives the key back: to a running turn that wants it, else to the first operation in the queue. */
     void giveBack(String key, Turn root) {
-        Lane lane = lanes.get(key);
-        if (lane == null || lane.holder != root) {
+        KeyQueue ofKey = byKey.get(key);
+        if (ofKey == null || ofKey.holder != root) {
             return;
         }
         root.keys = Turn.without(root.keys, key);
-        Turn next = nextThatWants(lane);
-        lane.holder = next;
+        Turn next = nextThatWants(ofKey);
+        ofKey.holder = next;
         if (next != null) {
             next.keys = Turn.with(next.keys, key);
         } else {
-            offerFirst(lane);
-            dropIfUnused(key, lane);
+            offerFirst(ofKey);
+            dropIfUnused(key, ofKey);
         }
     }
 
     /** Skips turns that are over: two threads of one turn may have wanted the key. */
-    private static @Nullable Turn nextThatWants(Lane lane) {
-        Turn next = lane.wanted.poll();
+    private static @Nullable Turn nextThatWants(KeyQueue ofKey) {
+        Turn next = ofKey.wanted.poll();
         while (next != null && next.state == Turn.State.OVER) {
-            next = lane.wanted.poll();
+            next = ofKey.wanted.poll();
         }
         return next;
     }
 
     /** A running turn is given the key when it is free. */
     void want(String key, Turn root) {
-        lane(key).wanted.add(root);
+        queueOf(key).wanted.add(root);
     }
 
     /** A running turn wants the key no more. It gives the key back if it has got it meanwhile. */
     void wantNoMore(String key, Turn root) {
-        Lane lane = lanes.get(key);
-        if (lane != null && !lane.wanted.remove(root)) {
+        KeyQueue ofKey = byKey.get(key);
+        if (ofKey != null && !ofKey.wanted.remove(root)) {
             giveBack(key, root);
-        } else if (lane != null) {
-            dropIfUnused(key, lane);
+        } else if (ofKey != null) {
+            dropIfUnused(key, ofKey);
         }
     }
 
@@ -140,22 +140,22 @@ final class TurnQueue {
     }
 
     int keys() {
-        return lanes.size();
+        return byKey.size();
     }
 
-    private Lane lane(String key) {
-        return lanes.computeIfAbsent(key, unused -> new Lane(order));
+    private KeyQueue queueOf(String key) {
+        return byKey.computeIfAbsent(key, unused -> new KeyQueue(order));
     }
 
-    private void offerFirst(Lane lane) {
-        if (lane.holder == null && !lane.queued.isEmpty()) {
-            ready.add(lane.queued.first());
+    private void offerFirst(KeyQueue ofKey) {
+        if (ofKey.holder == null && !ofKey.queued.isEmpty()) {
+            ready.add(ofKey.queued.first());
         }
     }
 
-    private void dropIfUnused(String key, Lane lane) {
-        if (lane.isUnused()) {
-            lanes.remove(key);
+    private void dropIfUnused(String key, KeyQueue ofKey) {
+        if (ofKey.isUnused()) {
+            byKey.remove(key);
         }
     }
 }
