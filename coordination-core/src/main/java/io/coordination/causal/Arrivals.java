@@ -33,7 +33,7 @@ record Arrivals(
             outlet.drop(DropReason.IMPOSSIBLE);
         } else if (number > log.delivered() + settings.window()) {
             postpone(log, number, DropReason.BEYOND_WINDOW, now);
-        } else if (number > log.delivered() + 1 && unhandledBytes() > settings.bufferedBytes()) {
+        } else if (number > log.delivered() + 1 && processes.bufferedBytes() > settings.bufferedBytes()) {
             postpone(log, number, DropReason.NO_ROOM, now);
         } else {
             add(from, log, message, isJoined, now);
@@ -90,13 +90,5 @@ record Arrivals(
             }
         }
         return !message.id().sender().equals(processes.self);
-    }
-
-    private long unhandledBytes() {
-        long bytes = 0;
-        for (SenderLog log : processes.logs.values()) {
-            bytes += log == processes.own ? 0 : log.unhandledBytes();
-        }
-        return bytes;
     }
 }

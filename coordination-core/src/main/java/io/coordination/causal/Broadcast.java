@@ -62,7 +62,7 @@ final class Broadcast {
     /**
      * To be followed by {@link #tick}.
      *
-     * @param areRunning whether the nodes are known to be those that run now
+     * @param areRunning whether all of these nodes are known to run now
      * @param nodes the others that are listed or registered
      */
     void start(boolean areRunning, Collection<String> nodes, long now) {
@@ -92,7 +92,7 @@ final class Broadcast {
     boolean canPublish(int bytes, long now) {
         boolean hasRoom = window.hasRoom(bytes, now);
         if (!hasRoom && stability.isAwaiting()) {
-            stability.awaitNobody();
+            stability.stopAwaiting();
             hasRoom = window.hasRoom(bytes, now);
         }
         if (!hasRoom) {

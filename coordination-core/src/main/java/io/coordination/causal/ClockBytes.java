@@ -8,11 +8,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Vector clocks as bytes: how many entries, then each name and count. */
-final class ClockBytes {
+final class ClockBytes extends WireReader {
 
     private static final int LEAST_BYTES_OF_AN_ENTRY = 3;
 
-    private ClockBytes() {}
+    private ClockBytes(byte[] bytes) {
+        super(bytes);
+    }
 
     static byte[] write(SortedMap<String, Long> entries) {
         WireWriter to = new WireWriter();
@@ -25,7 +27,7 @@ final class ClockBytes {
     }
 
     static Map<String, Long> read(byte[] bytes) {
-        Reader from = new Reader(bytes);
+        ClockBytes from = new ClockBytes(bytes);
         SortedMap<String, Long> entries = new TreeMap<>();
         try {
             int size = from.count(Integer.MAX_VALUE, LEAST_BYTES_OF_AN_ENTRY);
@@ -47,15 +49,8 @@ final class ClockBytes {
         return entries;
     }
 
-    private static final class Reader extends WireReader {
-
-        Reader(byte[] bytes) {
-            super(bytes);
-        }
-
-        @Override
-        protected String source() {
-            return "A vector clock";
-        }
+    @Override
+    protected String source() {
+        return "A vector clock";
     }
 }

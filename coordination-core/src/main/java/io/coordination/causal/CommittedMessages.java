@@ -30,7 +30,7 @@ class CommittedMessages {
     private static final int BATCH = 64;
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-    private final CrossInstanceSynchronizer target;
+    final CrossInstanceSynchronizer target;
     private final Refusals refusals;
     private final Executor workers = Workers.onDemand("coordination-commits");
     private final int bytes;

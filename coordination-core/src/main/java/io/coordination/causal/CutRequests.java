@@ -43,7 +43,7 @@ final class CutRequests {
         }
         request.askedAt = now;
         if (request.cut != null) {
-            send(asker, wanted, request.cut);
+            send(asker, wanted.attempt(), wanted.part(), request.cut);
         } else {
             proceed(asker, request, phase, now);
         }
@@ -59,7 +59,7 @@ final class CutRequests {
         Request request = requests.get(asker);
         if (request != null && request.first.attempt() == attempt) {
             request.cut = cut;
-            send(asker, new CutWanted(attempt, 0, Map.of()), cut);
+            send(asker, attempt, 0, cut);
         }
     }
 
@@ -87,13 +87,13 @@ final class CutRequests {
         outlet.takeCut(asker, request.first.attempt(), cut);
     }
 
-    private void send(ProcessId asker, CutWanted wanted, byte[] cut) {
+    private void send(ProcessId asker, long attempt, int part, byte[] cut) {
         int parts = Math.max(1, (cut.length + SyncMessage.LARGEST_PART - 1) / SyncMessage.LARGEST_PART);
-        if (wanted.part() < parts) {
-            int from = wanted.part() * SyncMessage.LARGEST_PART;
+        if (part < parts) {
+            int from = part * SyncMessage.LARGEST_PART;
             int to = Math.min(cut.length, from + SyncMessage.LARGEST_PART);
             Body bytes = Body.of(Arrays.copyOfRange(cut, from, to));
-            outlet.send(asker, new CutPart(wanted.attempt(), wanted.part(), parts, bytes));
+            outlet.send(asker, new CutPart(attempt, part, parts, bytes));
         }
     }
 

@@ -63,7 +63,7 @@ final class Digests {
         }
     }
 
-    /** A sender waits for a confirmation. If it is not linked, those that are tell it. */
+    /** A sender waits for a confirmation. If it is not linked, the linked processes pass it on. */
     void confirm(ProcessId sender, long now) {
         RemoteProcess remote = processes.remotes.get(sender);
         if (remote != null && remote.linked) {

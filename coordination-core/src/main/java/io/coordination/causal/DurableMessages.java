@@ -36,7 +36,6 @@ final class DurableMessages extends CommittedMessages {
     final Outbox outbox;
     final TimeSource time;
     final Executor workers = Workers.onDemand("coordination-outbox");
-    private final CrossInstanceSynchronizer target;
     private final Scheduler scheduler;
 
     /** The keys of published messages that are still in the outbox, by the numbers that this process gave them as publisher. */
@@ -61,7 +60,6 @@ final class DurableMessages extends CommittedMessages {
             TimeSource time,
             Scheduler scheduler) {
         super(target, refusals, bytes);
-        this.target = target;
         this.self = self;
         this.outbox = outbox;
         this.time = time;

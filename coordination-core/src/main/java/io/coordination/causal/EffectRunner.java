@@ -38,18 +38,16 @@ final class EffectRunner implements Outlet {
             @Nullable Channel channel,
             Executor workers,
             HandlerCall call,
-            Stepper stepper,
-            Observers<MessageObserver> observers,
-            Payloads payloads) {
+            Stepper stepper) {
         this.stepper = stepper;
-        this.observers = observers;
+        this.observers = call.observers();
         this.self = self;
         this.channel = channel;
         this.workers = workers;
         broadcast = new Broadcast(self, settings, this);
         publications = new Publications(broadcast, settings);
         queues = new SubscriberQueues(workers, call, stepper, broadcast.deliveries::handled);
-        transfers = new StateTransfers(self, payloads);
+        transfers = new StateTransfers(self, call.payloads());
     }
 
     @Override

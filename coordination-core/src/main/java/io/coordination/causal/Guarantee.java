@@ -1,6 +1,6 @@
 package io.coordination.causal;
 
-/** Is true of a message when its publishing completes. */
+/** The state that a message has reached when its publishing completes. */
 public enum Guarantee {
     /** This process keeps the message until all processes that are present have handled it. */
     ACCEPTED,

@@ -28,10 +28,8 @@ public interface Inbox {
         return Set.of();
     }
 
-    /** Is done once. */
     @FunctionalInterface
     interface Handling {
-        /** Handles the message. */
         void run() throws Exception;
     }
 }

@@ -164,6 +164,15 @@ final class KnownProcesses {
         return remote != null && remote.linked;
     }
 
+    /** Bytes of the payloads of other processes that have come, and were not handled. */
+    long bufferedBytes() {
+        long bytes = 0;
+        for (SenderLog log : logs.values()) {
+            bytes += log == own ? 0 : log.unhandledBytes();
+        }
+        return bytes;
+    }
+
     /** The last messages that a process need not be given that begins now. Closed: all that happened before them is included. */
     Map<ProcessId, Long> beginning() {
         boolean isAllKept = logs.values().stream().allMatch(log -> log.gone() == log.forgotten());

@@ -1,10 +1,6 @@
 package io.coordination.causal;
 
-/**
- * Handles the messages of a topic.
- *
- * @param <T> the type of the payloads
- */
+/** Handles the messages of a topic. */
 @FunctionalInterface
 public interface MessageHandler<T> {
 

@@ -4,7 +4,7 @@ import io.coordination.ProcessId;
 import java.util.Objects;
 
 /**
- * Which message this is.
+ * Identifies a message.
  *
  * @param sender the process that published it
  * @param number the first one of a process has 1, the next one 2

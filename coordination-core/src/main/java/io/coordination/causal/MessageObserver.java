@@ -4,7 +4,7 @@ import io.coordination.ProcessId;
 import java.time.Duration;
 
 /**
- * Is told what happens to messages. Does nothing by default.
+ * Receives the events of messages. Does nothing by default.
  *
  * <p>Threads: any, one call after another but for {@link #refused}, {@link #handled} and {@link #failed}. Must not block and not
  * throw.
@@ -50,7 +50,6 @@ public interface MessageObserver {
     /** This process closes before others have confirmed that they have all its messages. */
     default void leftEarly() {}
 
-    /** Why a message of another process was not taken. */
     enum DropReason {
         /** It was there already. */
         DUPLICATE,
@@ -80,7 +79,6 @@ public interface MessageObserver {
      */
     record MemberLeft(ProcessId process, Reason reason, long firstUnhandled, long lastUnhandled) {
 
-        /** Why a process is not waited for. */
         public enum Reason {
             /** It has closed. */
             GOODBYE,

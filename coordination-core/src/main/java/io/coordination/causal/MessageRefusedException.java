@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 /** A message was not published. */
 public final class MessageRefusedException extends CoordinationException {
 
-    /** Why not. */
     public enum Reason {
         /** Others are behind, and did not catch up in time. */
         NO_ROOM,
@@ -31,7 +30,6 @@ public final class MessageRefusedException extends CoordinationException {
         this.reason = reason;
     }
 
-    /** {@return why} */
     public Reason reason() {
         return reason;
     }

@@ -14,10 +14,8 @@ import java.util.Objects;
  */
 public record MessageSettings(int window, long unhandledBytes, long bufferedBytes, Duration patience) {
 
-    /** The smallest {@link #window}. */
     public static final int SMALLEST_WINDOW = 4;
 
-    /** The largest {@link #window}. */
     public static final int LARGEST_WINDOW = 1 << 20;
 
     /** The most bytes of one payload. */
@@ -46,22 +44,18 @@ public record MessageSettings(int window, long unhandledBytes, long bufferedByte
         return DEFAULTS;
     }
 
-    /** {@return a copy with another {@link #window()}} */
     public MessageSettings withWindow(int value) {
         return new MessageSettings(value, unhandledBytes, bufferedBytes, patience);
     }
 
-    /** {@return a copy with another {@link #unhandledBytes()}} */
     public MessageSettings withUnhandledBytes(long value) {
         return new MessageSettings(window, value, bufferedBytes, patience);
     }
 
-    /** {@return a copy with another {@link #bufferedBytes()}} */
     public MessageSettings withBufferedBytes(long value) {
         return new MessageSettings(window, unhandledBytes, value, patience);
     }
 
-    /** {@return a copy with another {@link #patience()}} */
     public MessageSettings withPatience(Duration value) {
         return new MessageSettings(window, unhandledBytes, bufferedBytes, value);
     }

@@ -28,7 +28,6 @@ public record MessagesStatus(
         int unhandledMessages,
         long keptBytes) {
 
-    /** The most messages in {@link #heldBack()}. */
     public static final int MOST_HELD_BACK = 100;
 
     public MessagesStatus {
@@ -44,7 +43,6 @@ public record MessagesStatus(
 
     /** Whether a process takes part. */
     public enum State {
-        /** It is not started. */
         NEW,
         /** It looks for a point at which to begin. Subscribers are given nothing yet. */
         JOINING,
@@ -52,7 +50,6 @@ public record MessagesStatus(
         JOINED,
         /** It has missed messages that others no longer keep, and goes on where another process is. */
         RESYNCING,
-        /** It is closed. */
         CLOSED
     }
 

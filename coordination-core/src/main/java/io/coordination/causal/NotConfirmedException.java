@@ -14,7 +14,6 @@ public final class NotConfirmedException extends CoordinationException {
         this.message = message;
     }
 
-    /** {@return which message} */
     public MessageId message() {
         return message;
     }

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a {@link Broadcast}: takes its steps one at a time. An {@link EffectRunner} carries out their effects. */
@@ -33,6 +34,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
     private final Duration farewell;
     private final @Nullable Scheduler ownScheduler;
     private final Stepper stepper;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
 
     // Only in steps
     private final EffectRunner effects;
@@ -40,7 +42,6 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
     private final Publications publications;
     private final SubscriberQueues queues;
     private boolean isStarted;
-    private boolean isClosed;
 
     PeerSynchronizer(SynchronizerBuilder from) {
         channel = from.channel;
@@ -52,8 +53,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         ownScheduler = from.scheduler != null ? null : scheduler;
         stepper = new Stepper(from.time, scheduler, this::settle);
         HandlerCall call = new HandlerCall(payloads, from.deadLetters, from.kept, observers, from.time);
-        effects =
-                new EffectRunner(from.self, from.settings, channel, from.workers(), call, stepper, observers, payloads);
+        effects = new EffectRunner(from.self, from.settings, channel, from.workers(), call, stepper);
         broadcast = effects.broadcast;
         publications = effects.publications;
         queues = effects.queues;
@@ -143,7 +143,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
     public void start() {
         List<Member> members = channel == null ? List.of() : channel.members();
         stepper.act(now -> {
-            if (!isStarted && !isClosed) {
+            if (!isStarted && !isClosed.get()) {
                 isStarted = true;
                 members.stream()
                         .map(Member::linked)
@@ -164,12 +164,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
 
     @Override
     public void close() {
-        boolean wasClosed = stepper.take(now -> {
-            boolean before = isClosed;
-            isClosed = true;
-            return before;
-        });
-        if (wasClosed) {
+        if (isClosed.getAndSet(true)) {
             return;
         }
         await(finish().toCompletableFuture());

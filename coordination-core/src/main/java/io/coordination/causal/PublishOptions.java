@@ -26,17 +26,14 @@ public record PublishOptions(Guarantee guarantee, Duration waitAtMost, Duration 
         return DEFAULTS;
     }
 
-    /** {@return a copy with another {@link #guarantee()}} */
     public PublishOptions withGuarantee(Guarantee value) {
         return new PublishOptions(value, waitAtMost, confirmWithin);
     }
 
-    /** {@return a copy with another {@link #waitAtMost()}} */
     public PublishOptions withWaitAtMost(Duration value) {
         return new PublishOptions(guarantee, value, confirmWithin);
     }
 
-    /** {@return a copy with another {@link #confirmWithin()}} */
     public PublishOptions withConfirmWithin(Duration value) {
         return new PublishOptions(guarantee, waitAtMost, value);
     }

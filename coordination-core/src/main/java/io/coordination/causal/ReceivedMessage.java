@@ -5,7 +5,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A message as a subscriber is given it.
  *
- * @param <T> the type of the payload
  * @param clock counts this message and all that its publisher knew of, by process. Messages from before this process took part may
  *     be missing. After this process has skipped messages of the publisher, it also counts those that they may have depended on
  * @param attempt 1 for the first call of the handler, and one more after each failure

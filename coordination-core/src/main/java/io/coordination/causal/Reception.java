@@ -2,18 +2,10 @@ package io.coordination.causal;
 
 import java.util.List;
 
-/**
- * The result of giving a message to a {@link VectorClockManager}.
- *
- * @param <M> the type of the messages
- */
+/** The result of giving a message to a {@link VectorClockManager}. */
 public sealed interface Reception<M> {
 
-    /**
-     * The message may be handled, and so may others that waited for it.
-     *
-     * @param messages in causal order
-     */
+    /** The message may be handled, and so may others that waited for it. The list is in causal order. */
     record Deliverable<M>(List<M> messages) implements Reception<M> {
 
         public Deliverable {
@@ -30,7 +22,6 @@ public sealed interface Reception<M> {
     /** The message was not taken, and may be handed over again. */
     record Refused<M>(Why why) implements Reception<M> {}
 
-    /** Why a message was not taken. */
     enum Why {
         /** Too many messages are held back. */
         NO_ROOM,

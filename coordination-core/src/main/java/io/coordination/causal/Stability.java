@@ -38,7 +38,7 @@ final class Stability {
         if (isAwaiting()) {
             outlet.wakeBy(awaitedUntil);
             if (awaitedUntil <= now) {
-                awaitNobody();
+                stopAwaiting();
             }
         }
     }
@@ -51,7 +51,7 @@ final class Stability {
         awaited.remove(process.nodeId());
     }
 
-    void awaitNobody() {
+    void stopAwaiting() {
         awaited.clear();
         updateAll();
     }

@@ -19,13 +19,11 @@ record StatusReader(Broadcast broadcast, SubscriberQueues queues) {
         Map<String, Long> clock = new TreeMap<>();
         List<HeldBack> heldBack = new ArrayList<>();
         int early = 0;
-        long unhandledBytes = 0;
         long keptBytes = 0;
         for (SenderLog log : processes.logs.values()) {
             clock.put(log.name, log.delivered());
             List<Published> ofSender = log.early();
             early += ofSender.size();
-            unhandledBytes += log == processes.own ? 0 : log.unhandledBytes();
             keptBytes += log.bytes();
             addHeldBack(log, ofSender, heldBack, now);
         }
@@ -37,7 +35,7 @@ record StatusReader(Broadcast broadcast, SubscriberQueues queues) {
                 queues.progress(),
                 heldBack,
                 early,
-                unhandledBytes,
+                processes.bufferedBytes(),
                 (int) (processes.own.known() - processes.handledByAll(processes.own)),
                 keptBytes);
     }

@@ -5,9 +5,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Is given the messages of a topic.
+ * The handler of a topic, with its name and options.
  *
- * @param <T> the type of the payloads
  * @param name unique in the process; appears in logs, meters and the inbox
  * @param stateType the type of the state for {@code transfer}; null if there is none
  * @param transfer hands the state to processes that start late; null if there is none
@@ -34,12 +33,10 @@ public record Subscriber<T>(
         return new Subscriber<>(topic, topic, type, handler, SubscriberOptions.defaults(), null, null);
     }
 
-    /** {@return a copy with another name} */
     public Subscriber<T> withName(String value) {
         return new Subscriber<>(value, topic, type, handler, options, stateType, transfer);
     }
 
-    /** {@return a copy with other options} */
     public Subscriber<T> withOptions(SubscriberOptions value) {
         return new Subscriber<>(name, topic, type, handler, value, stateType, transfer);
     }

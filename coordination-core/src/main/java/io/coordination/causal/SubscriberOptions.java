@@ -46,27 +46,22 @@ public record SubscriberOptions(
         return DEFAULTS;
     }
 
-    /** {@return a copy with another {@link #concurrency()}} */
     public SubscriberOptions withConcurrency(int value) {
         return new SubscriberOptions(value, attempts, firstBackoff, longestBackoff, timeout, inbox);
     }
 
-    /** {@return a copy with another {@link #attempts()}} */
     public SubscriberOptions withAttempts(int value) {
         return new SubscriberOptions(concurrency, value, firstBackoff, longestBackoff, timeout, inbox);
     }
 
-    /** {@return a copy with another {@link #firstBackoff()} and {@link #longestBackoff()}} */
     public SubscriberOptions withBackoff(Duration first, Duration longest) {
         return new SubscriberOptions(concurrency, attempts, first, longest, timeout, inbox);
     }
 
-    /** {@return a copy with another {@link #timeout()}} */
     public SubscriberOptions withTimeout(Duration value) {
         return new SubscriberOptions(concurrency, attempts, firstBackoff, longestBackoff, value, inbox);
     }
 
-    /** {@return a copy with another {@link #inbox()}} */
     public SubscriberOptions withInbox(Inbox value) {
         return new SubscriberOptions(concurrency, attempts, firstBackoff, longestBackoff, timeout, value);
     }

@@ -52,7 +52,7 @@ final class SubscriberQueue {
     private final HandlerCall call;
     private final Deque<Waiting> waiting = new ArrayDeque<>();
 
-    /** Messages that are given to the handler again. Those that depend on them wait. */
+    /** Messages that are given to the handler again. Messages that depend on them wait. */
     private final List<Delivery> failed = new ArrayList<>();
 
     private boolean isAtBarrier;

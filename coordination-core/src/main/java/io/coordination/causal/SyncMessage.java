@@ -17,7 +17,7 @@ sealed interface SyncMessage {
     int LARGEST_PART = 48 << 10;
     int MOST_PARTS = 342;
 
-    /** Of a {@link Cut}: about 16 MiB. */
+    /** About 16 MiB. */
     int LARGEST_CUT = MOST_PARTS * LARGEST_PART;
 
     /**

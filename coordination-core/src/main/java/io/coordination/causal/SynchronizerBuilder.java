@@ -68,7 +68,6 @@ public final class SynchronizerBuilder {
         return this;
     }
 
-    /** Adds an observer. */
     public SynchronizerBuilder observer(MessageObserver value) {
         observers.add(Objects.requireNonNull(value, "observer"));
         return this;

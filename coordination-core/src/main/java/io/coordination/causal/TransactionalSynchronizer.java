@@ -4,6 +4,7 @@ import io.coordination.Transactions;
 import io.coordination.channel.Body;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.Workers;
+import io.coordination.time.Scheduler;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -34,20 +35,18 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
         transactions = from.transactions;
         Refusals refusals = new Refusals(from.allObservers());
         payloads = new Payloads(from.codec, refusals);
-        committed = new CommittedMessages(target, refusals, from.settings.unhandledBytes());
-        durable = topics.containsValue(Publishing.DURABLE)
-                ? new DurableMessages(
-                        target,
-                        refusals,
-                        from.settings.unhandledBytes(),
-                        from.self,
-                        Objects.requireNonNull(
-                                from.outbox, "Durable messages need an outbox: SynchronizerBuilder.outbox"),
-                        from.time,
-                        from.scheduler != null ? from.scheduler : new SystemScheduler(from.time))
-                : null;
-        abandoned =
-                durable == null ? null : new AbandonedMessages(durable, Objects.requireNonNull(from.locks, "locks"));
+        long bytes = from.settings.unhandledBytes();
+        committed = new CommittedMessages(target, refusals, bytes);
+        if (topics.containsValue(Publishing.DURABLE)) {
+            Outbox outbox =
+                    Objects.requireNonNull(from.outbox, "Durable messages need an outbox: SynchronizerBuilder.outbox");
+            Scheduler scheduler = from.scheduler != null ? from.scheduler : new SystemScheduler(from.time);
+            durable = new DurableMessages(target, refusals, bytes, from.self, outbox, from.time, scheduler);
+            abandoned = new AbandonedMessages(durable, Objects.requireNonNull(from.locks, "locks"));
+        } else {
+            durable = null;
+            abandoned = null;
+        }
         farewell = from.farewell;
     }
 

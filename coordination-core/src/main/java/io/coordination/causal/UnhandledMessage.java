@@ -9,7 +9,7 @@ final class UnhandledMessage {
     final Published published;
     final VectorClock clock;
 
-    /** Those that have not handled it, and one until it is delivered: it does not count as handled before. */
+    /** How many subscribers have not handled it. One more until it is queued, so that it does not count as handled before. */
     int subscribers = 1;
 
     UnhandledMessage(SenderLog log, Published published, VectorClock clock) {

@@ -39,12 +39,7 @@ public final class VectorClock {
         return EMPTY;
     }
 
-    /**
-     * Knows of nothing yet; clocks that come from it need no room for the names of these members.
-     *
-     * @param members their names
-     * @return a clock that knows of nothing
-     */
+    /** {@return a clock that knows of nothing} Clocks that come from it share the names of these members. */
     public static VectorClock among(Collection<String> members) {
         String[] names = members.stream()
                 .map(VectorClock::requireName)
@@ -55,9 +50,8 @@ public final class VectorClock {
     }
 
     /**
-     * {@return a clock with these counts}
+     * {@return a clock with these counts of events, by member}
      *
-     * @param entries counts of events, by member
      * @throws IllegalArgumentException if a count is negative, or a name is none
      */
     public static VectorClock of(Map<String, Long> entries) {
@@ -72,31 +66,18 @@ public final class VectorClock {
         return new VectorClock(names, counts);
     }
 
-    /**
-     * {@return how many events of a member are known; 0 if none}
-     *
-     * @param member its name
-     */
+    /** {@return how many events of a member are known; 0 if none} */
     public long get(String member) {
         int at = Arrays.binarySearch(names, member);
         return at < 0 ? 0 : counts[at];
     }
 
-    /**
-     * {@return this clock with one event of a member more}
-     *
-     * @param member its name
-     */
+    /** {@return this clock with one more event of a member} */
     public VectorClock next(String member) {
         return with(member, get(member) + 1);
     }
 
-    /**
-     * {@return this clock with another count for one member}
-     *
-     * @param member its name
-     * @param count 0 or more
-     */
+    /** {@return this clock with another count, 0 or more, for one member} */
     public VectorClock with(String member, long count) {
         requireCount(member, count);
         int at = Arrays.binarySearch(names, member);
@@ -128,12 +109,7 @@ public final class VectorClock {
         return this;
     }
 
-    /**
-     * Without a member that has left for good. Clocks from before it left and after it can then not be compared any more.
-     *
-     * @param member its name
-     * @return this clock without the member
-     */
+    /** {@return this clock without a member that has left for good} It cannot be compared with clocks that still count that member. */
     public VectorClock without(String member) {
         int at = Arrays.binarySearch(names, member);
         if (at < 0) {
@@ -148,11 +124,7 @@ public final class VectorClock {
         return new VectorClock(fewerNames, fewerCounts);
     }
 
-    /**
-     * {@return the clock that knows of everything that one of the two knows of}
-     *
-     * @param other a clock of the same members
-     */
+    /** {@return a clock with the higher count of each member} */
     public VectorClock merge(VectorClock other) {
         if (names == other.names) {
             return mergeOfSameMembers(other);
@@ -195,11 +167,7 @@ public final class VectorClock {
                 : new VectorClock(Arrays.copyOf(allNames, size), Arrays.copyOf(allCounts, size));
     }
 
-    /**
-     * {@return how this one relates to another: {@link ClockOrder#BEFORE} if this one happens before it}
-     *
-     * @param other a clock of the same members
-     */
+    /** {@return how this clock relates to another one: {@link ClockOrder#BEFORE} if this one happens before it} */
     public ClockOrder compare(VectorClock other) {
         boolean less = false;
         boolean more = false;
@@ -222,7 +190,7 @@ public final class VectorClock {
         return ClockOrder.of(less, more);
     }
 
-    /** Whose name comes first: below 0 for this one's, above 0 for the other one's, 0 if it is the same. */
+    /** Compares name {@code i} of this clock with name {@code j} of the other one. A missing name comes last. */
     private int order(VectorClock other, int i, int j) {
         if (i == names.length) {
             return 1;
@@ -250,7 +218,7 @@ public final class VectorClock {
         return Collections.unmodifiableSortedMap(entries);
     }
 
-    /** As {@link #parse} reads it, {@code a:3,b:1}; in names, what separates is written as a percent sign and its code. */
+    /** As {@link #parse} reads it, {@code a:3,b:1}; separators in names are percent-encoded. */
     @Override
     public String toString() {
         return ClockText.write(entries());
@@ -259,7 +227,6 @@ public final class VectorClock {
     /**
      * {@return the clock that a text stands for}
      *
-     * @param text as {@link #toString} writes it
      * @throws IllegalArgumentException if {@link #toString} does not write this
      */
     public static VectorClock parse(String text) {
@@ -274,7 +241,6 @@ public final class VectorClock {
     /**
      * {@return the clock that these bytes stand for}
      *
-     * @param bytes as {@link #toBytes} makes them
      * @throws IllegalArgumentException if {@link #toBytes} does not write these
      */
     public static VectorClock fromBytes(byte[] bytes) {

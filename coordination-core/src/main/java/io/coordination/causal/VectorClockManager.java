@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  * of others until all that happened before them have come. Sends and repeats nothing itself.
  *
  * <p>Safe for any thread.
- *
- * @param <M> the type of the messages
  */
 public final class VectorClockManager<M> {
 
