@@ -48,7 +48,6 @@ public interface ConnectionStateSynchronizer extends AutoCloseable {
     @Override
     void close();
 
-    /** The watch of a {@link #watch watcher}. */
     @FunctionalInterface
     interface Subscription extends AutoCloseable {
 

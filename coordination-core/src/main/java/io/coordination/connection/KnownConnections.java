@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** The last report of each connection. Not safe for several threads. */
 final class KnownConnections {
 
-    /** Of one instance. */
+    /** The most connections of one instance. */
     static final int MOST_NAMES = 100;
 
     /** Reports of more instances are dropped until another one has gone. */

@@ -35,7 +35,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Publishes the latest state of each own connection as a causal message. */
@@ -86,12 +85,13 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         }
         AtomicStateManager<ConnectionState, E> machine = managers.start(definition, name);
         stepper.act(now -> {
-            if (own.containsKey(name) || own.size() >= KnownConnections.MOST_NAMES) {
+            if (own.containsKey(name)) {
                 throw new IllegalArgumentException(
-                        own.containsKey(name)
-                                ? "There is a connection \"" + name + "\" already. Give this one another name."
-                                : "There are " + KnownConnections.MOST_NAMES
-                                        + " connections, which is all there may be.");
+                        "There is a connection \"" + name + "\" already. Give this one another name.");
+            }
+            if (own.size() >= KnownConnections.MOST_NAMES) {
+                throw new IllegalArgumentException(
+                        "There are " + KnownConnections.MOST_NAMES + " connections, which is all there may be.");
             }
             own.put(name, machine);
         });
@@ -204,30 +204,29 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
     /** {@return the state to go to; null if the present one is right} */
     private @Nullable ConnectionState next(ConnectionState state) {
 
-        boolean isHopeless = !anyMember(member -> member.state() != MemberState.GONE);
+        boolean isHopeless = members().stream().allMatch(member -> member.state() == MemberState.GONE);
         // The only copy of an application lacks no link
-        boolean isLinked = anyMember(member -> member.state() == MemberState.UP)
+        boolean isLinked = members().stream().anyMatch(member -> member.state() == MemberState.UP)
                 || isHopeless && channel != null && channel.discovers();
+        ConnectionState withoutLink = isHopeless ? ConnectionState.FAILED : null;
         return switch (state) {
             case DISCONNECTED -> ConnectionState.CONNECTING;
             case CONNECTING -> isLinked ? ConnectionState.CONNECTED : null;
             case CONNECTED -> isLinked ? null : ConnectionState.RECONNECTING;
-            case RECONNECTING -> isLinked ? ConnectionState.CONNECTED : isHopeless ? ConnectionState.FAILED : null;
+            case RECONNECTING -> isLinked ? ConnectionState.CONNECTED : withoutLink;
             case FAILED -> isLinked ? ConnectionState.CONNECTING : null;
             case CLOSED -> null;
         };
     }
 
-    private boolean anyMember(Predicate<Member> matching) {
-        return channel != null && channel.members().stream().anyMatch(matching);
+    private List<Member> members() {
+        return channel == null ? List.of() : channel.members();
     }
 
     @Override
     public List<ConnectionStatus> connections() {
         List<String> nodes = new ArrayList<>(List.of(self.nodeId()));
-        if (channel != null) {
-            channel.members().forEach(member -> nodes.add(member.node()));
-        }
+        members().forEach(member -> nodes.add(member.node()));
         return stepper.take(now -> {
             if (channel != null) {
                 // Nodes that have gone for good are members no more
@@ -243,7 +242,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
     private ConnectionStatus status(Heard heard, long now) {
         Report report = heard.report();
         boolean isSuspected = !report.owner().equals(self)
-                && !anyMember(member -> report.owner().equals(member.linked()));
+                && members().stream().noneMatch(member -> report.owner().equals(member.linked()));
         return new ConnectionStatus(
                 report.owner(),
                 report.name(),

@@ -39,11 +39,10 @@ final class Election {
     private final long window;
 
     Phase phase = Phase.FOLLOWER;
-    private boolean mayBeAlone;
     private boolean mayLead;
     private long now;
 
-    /** Of the latest election that this process has heard of. */
+    /** The number of the latest election that this process has heard of. */
     private long number;
 
     /** While this process steps down: the one that it was asked to hand over to. */
@@ -64,10 +63,6 @@ final class Election {
         ballot = new Ballot(group, view, outlet);
     }
 
-    GroupStatus status() {
-        return view.status(phase, now);
-    }
-
     // ---- time
 
     Election at(long nanos) {
@@ -75,20 +70,11 @@ final class Election {
         return this;
     }
 
-    /**
-     * @param knowsAll whether no unknown process is about to link
-     * @param knowsNone whether this process knows of no other one
-     */
-    void start(boolean knowsAll, boolean knowsNone) {
-        view.start(now);
-        mayBeAlone = knowsAll;
-        backoff.start(knowsAll && knowsNone, now);
+    /** @param knowsAll whether no unknown process is about to link */
+    void start(boolean knowsAll, boolean hasOthers) {
+        view.start(knowsAll, now);
+        backoff.start(knowsAll && !hasOthers, now);
         tick();
-    }
-
-    /** Without links, the first process that gets the lease leads. */
-    private boolean isAlone() {
-        return mayBeAlone && view.linked().isEmpty();
     }
 
     long due() {
@@ -116,7 +102,16 @@ final class Election {
 
     /** Whether this process is to begin an election. Without links it always wants the lease, as it does not hear of the end of a leader. */
     private boolean isLeaderMissing() {
-        return phase == Phase.FOLLOWER && mayLead && (isAlone() || view.leader() == null);
+        return phase == Phase.FOLLOWER && mayLead && (view.isAlone() || view.leader() == null);
+    }
+
+    private boolean hasLease() {
+        return phase == Phase.LEADER || phase == Phase.STEPPING_DOWN;
+    }
+
+    /** Whether this process has won, and waits for the lease. */
+    private boolean isTakingLease() {
+        return phase == Phase.DECIDED && backoff.isReservedFor(self);
     }
 
     /** The priority with which this process wants to lead; null if it does not. */
@@ -128,7 +123,7 @@ final class Election {
 
     private void begin() {
         backoff.reserve(null, now);
-        if (isAlone()) {
+        if (view.isAlone()) {
             backoff.reserve(self, now);
             takeLease("there is no leader, and no link");
         } else {
@@ -183,7 +178,7 @@ final class Election {
 
     /** Returns whether this process leads from now on. */
     boolean leaseTaken(long term) {
-        if (phase != Phase.DECIDED || !backoff.isReservedFor(self)) {
+        if (!isTakingLease()) {
             return false;
         }
         ballot.tellOutcome(ElectionOutcome.ELECTED, now);
@@ -218,7 +213,7 @@ final class Election {
     }
 
     private void withdraw() {
-        if (phase == Phase.DECIDED && backoff.isReservedFor(self)) {
+        if (isTakingLease()) {
             outlet.giveLeaseUp();
         }
         ballot.giveUp();
@@ -260,12 +255,12 @@ final class Election {
 
     /** The lease was refused, or lost. */
     void leaseLost() {
-        if (phase == Phase.LEADER || phase == Phase.STEPPING_DOWN) {
+        if (hasLease()) {
             long term = view.term();
             endTerm("the lease was lost");
             view.sendAll(new Resigned(term, null));
-            backoff.endAt(isAlone() ? now : now + window);
-        } else if (phase == Phase.DECIDED && backoff.isReservedFor(self)) {
+            backoff.endAt(view.isAlone() ? now : now + window);
+        } else if (isTakingLease()) {
             retreat(ElectionOutcome.NOT_TAKEN, "the lease was not acquired");
         }
     }
@@ -342,7 +337,7 @@ final class Election {
         number = decided.number();
         ElectionResult result = new ElectionResult(number, by, decided.winner(), decided.candidates());
         view.decided(result);
-        if (phase == Phase.LEADER || phase == Phase.STEPPING_DOWN) {
+        if (hasLease()) {
             return;
         }
         if (by.equals(self)) {
@@ -376,8 +371,7 @@ final class Election {
     }
 
     private void stands(ProcessId from, Standing standing) {
-        boolean hasLease = phase == Phase.LEADER || phase == Phase.STEPPING_DOWN;
-        if (hasLease && standing.leader() != null && standing.term() > view.term()) {
+        if (hasLease() && standing.leader() != null && standing.term() > view.term()) {
             // There is a later lease, so this one must be over.
             outlet.giveLeaseUp();
             leaseLost();

@@ -64,17 +64,15 @@ final class ElectionWire {
 
     static Envelope read(ProcessId from, Body body) throws MalformedMessageException {
         Reader in = new Reader(from, body);
-        String group = in.checked("", () -> GroupSettings.requireName(in.text(GroupSettings.LONGEST_NAME)));
-        ElectionMessage message = switch (in.choice(5)) {
-            case 0 -> new Call(in.positive());
-            case 1 -> new Answer(in.positive(), in.priority(), in.clock(), in.signed(), in.load());
-            case 2 -> new Decided(in.positive(), in.candidates(), in.number(MOST));
-            case 3 -> new Declined(in.number(MOST));
-            case 4 -> new Standing(in.priority(), in.choice(1) == 1, in.process(), in.number(MOST), in.number(MOST));
-            default -> new Resigned(in.positive(), in.process());
-        };
-        in.end();
-        return new Envelope(group, message);
+        try {
+            Envelope envelope =
+                    new Envelope(GroupSettings.requireName(in.text(GroupSettings.LONGEST_NAME)), in.message());
+            in.end();
+            return envelope;
+        } catch (IllegalArgumentException refused) {
+            // Names and node ids check themselves
+            throw in.malformed(String.valueOf(refused.getMessage()));
+        }
     }
 
     private static final class Writer extends WireWriter {
@@ -112,10 +110,6 @@ final class ElectionWire {
 
         private final ProcessId from;
 
-        private interface Value<T> {
-            T read() throws MalformedMessageException;
-        }
-
         Reader(ProcessId from, Body body) {
             super(body);
             this.from = from;
@@ -126,13 +120,15 @@ final class ElectionWire {
             return "A message of " + from + " about an election";
         }
 
-        /** A value whose own type checks it. */
-        <T> T checked(String problem, Value<T> value) throws MalformedMessageException {
-            try {
-                return value.read();
-            } catch (IllegalArgumentException refused) {
-                throw malformed(problem + refused.getMessage());
-            }
+        ElectionMessage message() throws MalformedMessageException {
+            return switch (choice(5)) {
+                case 0 -> new Call(positive());
+                case 1 -> new Answer(positive(), priority(), clock(), signed(), load());
+                case 2 -> new Decided(positive(), candidates(), number(MOST));
+                case 3 -> new Declined(number(MOST));
+                case 4 -> new Standing(priority(), choice(1) == 1, process(), number(MOST), number(MOST));
+                default -> new Resigned(positive(), process());
+            };
         }
 
         long positive() throws MalformedMessageException {
@@ -162,10 +158,7 @@ final class ElectionWire {
 
         @Nullable
         ProcessId process() throws MalformedMessageException {
-            return choice(1) == 0
-                    ? null
-                    : checked(
-                            "a node id is none: ", () -> new ProcessId(text(ProcessId.LONGEST_NODE_ID), number(MOST)));
+            return choice(1) == 0 ? null : new ProcessId(text(ProcessId.LONGEST_NODE_ID), number(MOST));
         }
 
         @Nullable
@@ -189,7 +182,11 @@ final class ElectionWire {
         }
 
         VectorClock clock() throws MalformedMessageException {
-            return checked("a clock is none: ", () -> VectorClock.fromBytes(bytes(LARGEST_CLOCK)));
+            try {
+                return VectorClock.fromBytes(bytes(LARGEST_CLOCK));
+            } catch (IllegalArgumentException refused) {
+                throw malformed("a clock is none: " + refused.getMessage());
+            }
         }
     }
 }

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** This instance in one group: does what its {@link Election} asks for, and ends the work of a leader. Used in steps, but for {@link #term}. */
+/** This instance in one group: runs the effects of its {@link Election}, and ends the work of a leader. Only {@link #term} is used outside of steps. */
 final class GroupMember implements ElectionOutlet {
 
     static final Destination ELECTION = new Destination("election");
@@ -81,6 +81,10 @@ final class GroupMember implements ElectionOutlet {
         return election.at(now);
     }
 
+    GroupStatus status(long now) {
+        return election.view.status(election.phase, now);
+    }
+
     /** Returns when there is something to do next. */
     long tick(long now) {
         if (election.due() <= now) {
@@ -134,8 +138,8 @@ final class GroupMember implements ElectionOutlet {
         return term == under && under.isHeld() && under.bodies.add(body);
     }
 
-    void tellNow(Listeners.Registration listener) {
-        Leader leads = election.status().leader();
+    void tellNow(Listeners.Registration listener, long now) {
+        Leader leads = status(now).leader();
         LeaderTerm own = term;
         stepper.afterwards(() -> listener.tell(each -> each.changed(group, leads), () -> {}));
         if (own != null && own.isHeld()) {
@@ -200,11 +204,8 @@ final class GroupMember implements ElectionOutlet {
     public void send(ProcessId to, ElectionMessage message) {
         Channel channel = participant.channel();
         if (channel != null) {
-            stepper.afterwards(() -> channel.send(
-                    to.nodeId(),
-                    Lane.CONTROL,
-                    ELECTION,
-                    ElectionWire.write(new ElectionWire.Envelope(group, message))));
+            ElectionWire.Envelope envelope = new ElectionWire.Envelope(group, message);
+            stepper.afterwards(() -> channel.send(to.nodeId(), Lane.CONTROL, ELECTION, ElectionWire.write(envelope)));
         }
     }
 

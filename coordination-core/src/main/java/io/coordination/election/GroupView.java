@@ -42,6 +42,7 @@ final class GroupView {
 
     private long shownSince;
     private long beatAt = Alarm.NEVER;
+    private boolean mayBeAlone;
     private @Nullable ElectionResult last;
     private final SortedMap<ProcessId, Linked> linked = new TreeMap<>();
 
@@ -57,7 +58,8 @@ final class GroupView {
 
     // ---- the leader
 
-    void start(long now) {
+    void start(boolean knowsAll, long now) {
+        mayBeAlone = knowsAll;
         shownSince = now;
         beatAt = now;
     }
@@ -142,6 +144,11 @@ final class GroupView {
 
     Set<ProcessId> linked() {
         return linked.keySet();
+    }
+
+    /** Whether there is no link, and none is expected. Then the first process that gets the lease leads. */
+    boolean isAlone() {
+        return mayBeAlone && linked.isEmpty();
     }
 
     void link(ProcessId process, @Nullable Integer willing, long now) {

@@ -3,7 +3,7 @@ package io.coordination.election;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Is told who leads. Does nothing by default.
+ * Receives the changes of the leader. Does nothing by default.
  *
  * <p>Threads: those of the callbacks, one call after another, in order. May block without delaying others. Its exceptions are logged.
  */

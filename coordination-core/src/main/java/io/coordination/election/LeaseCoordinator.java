@@ -96,25 +96,21 @@ final class LeaseCoordinator implements InstanceCoordinator {
 
     @Override
     public Optional<Leadership> leadership(String group) {
-        return Optional.ofNullable(find(group).term())
-                .filter(Leadership::isHeld)
-                .map(term -> term);
+        return Optional.<Leadership>ofNullable(find(group).term()).filter(Leadership::isHeld);
     }
 
     @Override
     public GroupStatus status(String group) {
-        GroupMember member = find(group);
-        return stepper.take(now -> member.at(now).status());
+        return stepper.take(find(group)::status);
     }
 
     @Override
     public List<GroupStatus> groups() {
         return stepper.take(now ->
-                groups.values().stream().map(member -> member.at(now).status()).toList());
+                groups.values().stream().map(member -> member.status(now)).toList());
     }
 
-    // The frame is there for when it is closed.
-    @SuppressWarnings("try")
+    @SuppressWarnings("try") // The frame only has to be closed
     @Override
     public <T extends @Nullable Object, X extends Exception> T callAsLeader(String group, LeaderBody<T, X> body)
             throws InterruptedException, X {
@@ -166,12 +162,11 @@ final class LeaseCoordinator implements InstanceCoordinator {
     @Override
     public Subscription watch(LeadershipListener listener) {
         Objects.requireNonNull(listener, "listener");
-        Listeners.Registration told = stepper.take(now -> {
+        return stepper.take(now -> {
             Listeners.Registration added = listeners.add(listener);
-            groups.values().forEach(member -> member.tellNow(added));
-            return added;
+            groups.values().forEach(member -> member.tellNow(added, now));
+            return () -> listeners.all().remove(added);
         });
-        return () -> listeners.all().remove(told);
     }
 
     // ---- beginning and end
@@ -185,9 +180,8 @@ final class LeaseCoordinator implements InstanceCoordinator {
                 groups.values().forEach(member -> member.at(now).comeBack());
             } else if (!isStarted && !isClosed) {
                 isStarted = true;
-                groups.values()
-                        .forEach(member ->
-                                member.at(now).start(channel == null || channel.discovers(), members.isEmpty()));
+                boolean knowsAll = channel == null || channel.discovers();
+                groups.values().forEach(member -> member.at(now).start(knowsAll, !members.isEmpty()));
                 members.stream()
                         .map(Member::linked)
                         .filter(Objects::nonNull)
