@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 final class Claim {
 
     final Requests requests;
-    private final Consumer<Resource> hints;
     private final Consumer<Claim> onEnd;
     final Resource resource;
     final Ticket ticket;
@@ -55,9 +54,8 @@ final class Claim {
     /** Only an answer to a request with this stamp or a later one renews the lease. */
     long renewStamp = Long.MIN_VALUE;
 
-    Claim(Requests requests, Consumer<Resource> hints, Consumer<Claim> onEnd, LeaseRequest request, Moment now) {
+    Claim(Requests requests, Consumer<Claim> onEnd, LeaseRequest request, Moment now) {
         this.requests = requests;
-        this.hints = hints;
         this.onEnd = onEnd;
         this.resource = request.resource();
         this.ticket = request.ticket();
@@ -69,7 +67,7 @@ final class Claim {
 
     // ---- calls of the lock manager
 
-    /** Of a claim that is not over, as the requester has looked. */
+    /** The requester has checked that the claim is not over. */
     void acquire(Consumer<? super AcquireAnswer> answer, Moment now) {
         replies.toAcquire(answer, now);
         if (isHeld()) {
@@ -154,7 +152,7 @@ final class Claim {
     void wanted(Vote vote, Wanted wanted, Moment now) {
         if (isHeld()) {
             vote.othersWait = true;
-            hints.accept(resource);
+            requests.hints.accept(resource);
         } else if (wanted.head().compareTo(ticket) < 0) {
             yieldTo(vote, now);
         }
@@ -183,11 +181,6 @@ final class Claim {
 
     boolean isHeld() {
         return countsFrom != null;
-    }
-
-    /** Whether the process may act as the holder, by the larger of its two clocks. */
-    boolean isHeld(Moment now) {
-        return !over && countsFrom != null && now.nanosSince(countsFrom) < authority();
     }
 
     // ---- rules
@@ -220,7 +213,8 @@ final class Claim {
 
     /** Each tenure has a base of its own, above all floors that this process has heard of. */
     long freshBase(Moment now) {
-        return requests.nextBase(ticket, now);
+        requests.clock.observe(ticket.micros());
+        return requests.clock.next(now.micros());
     }
 
     /** The first thing in every step, so that nothing that comes late revives a lease. */
@@ -259,7 +253,7 @@ final class Claim {
                 nextAsk = Timers.NEVER;
                 collectBy = now.nanos() + times().reservation();
                 if (!replies.isAwaited()) {
-                    hints.accept(resource);
+                    requests.hints.accept(resource);
                 }
                 return;
             }

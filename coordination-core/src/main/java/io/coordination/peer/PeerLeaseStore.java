@@ -66,7 +66,7 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
                 member,
                 from.clock,
                 from.way(),
-                ceiling(from.tokenCeiling, group),
+                ceiling(from.tokenCeiling),
                 resource -> effects.add(() -> listeners.forEach(listener -> listener.accept(resource))),
                 time.now());
     }
@@ -197,8 +197,8 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
 
     // ---- the data directory
 
-    /** Raised by little: what a restart adds to the bases must stay within what clocks may differ by. */
-    private Ceiling ceiling(@Nullable TokenCeiling kept, PeerGroup group) {
+    /** Raised by little: a restart must not raise the bases by more than the allowed difference of clocks. */
+    private Ceiling ceiling(@Nullable TokenCeiling kept) {
         if (kept == null) {
             return Ceiling.none();
         }

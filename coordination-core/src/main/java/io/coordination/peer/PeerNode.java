@@ -15,7 +15,6 @@ import io.coordination.peer.PeerMessage.State;
 import io.coordination.time.HybridClock;
 import io.coordination.time.Moment;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -30,9 +29,6 @@ final class PeerNode {
     private final Membership member;
     private final long fingerprint;
     private final Ceiling ceiling;
-
-    /** Why voters do not listen to this process, in their own words. Forgotten when a voter listens again. */
-    private final Map<String, String> refusals = new TreeMap<>();
 
     private final Requester requester;
     private @Nullable Voter voter;
@@ -56,7 +52,7 @@ final class PeerNode {
         this.fingerprint = member.group().fingerprint();
         this.ceiling = ceiling;
         this.lastLook = now;
-        this.requester = new Requester(new Requests(member, clock, this::whyNotAsking, refusals), hints);
+        this.requester = new Requester(new Requests(member, clock, this::whyNotAsking, hints));
         if (member.group().isVoter(member.node())) {
             this.voter = voter(way, now);
         }
@@ -67,7 +63,8 @@ final class PeerNode {
     void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply, Moment clocks) {
         Moment now = watch(clocks);
         if (successor != null) {
-            reply.accept(new AcquireAnswer.Unknown(mayNotAsk(request.resource())));
+            String why = String.valueOf(whyNotAsking());
+            reply.accept(new AcquireAnswer.Unknown(NoMajorityException.mayNotAsk(request.resource(), why)));
         } else {
             requester.acquire(request, answer -> reply.accept(onItsClock(answer)), now);
         }
@@ -95,7 +92,7 @@ final class PeerNode {
         }
         if (message instanceof Refused refused) {
             if (member.group().isVoter(from.nodeId())) {
-                refusals.put(from.nodeId(), refused.reason());
+                requester.requests.refusals.put(from.nodeId(), refused.reason());
             }
             return;
         }
@@ -111,7 +108,7 @@ final class PeerNode {
             return;
         }
         if (message instanceof OfVoter || message instanceof State) {
-            refusals.remove(from.nodeId());
+            requester.requests.refusals.remove(from.nodeId());
         }
         if (message instanceof OfVoter answer) {
             if (member.group().isVoter(from.nodeId())) {
@@ -175,11 +172,14 @@ final class PeerNode {
     }
 
     PeerState state() {
-        return successor != null ? PeerState.SUPERSEDED : isIn() ? PeerState.READY : PeerState.RECOVERING;
+        if (successor != null) {
+            return PeerState.SUPERSEDED;
+        }
+        return isIn() ? PeerState.READY : PeerState.RECOVERING;
     }
 
     Map<String, String> refusals() {
-        return Map.copyOf(refusals);
+        return Map.copyOf(requester.requests.refusals);
     }
 
     /** Whether its vote counts; true for a process without a vote. */
@@ -216,10 +216,6 @@ final class PeerNode {
                         + " as a vote can last that it gave before.";
     }
 
-    private NoMajorityException mayNotAsk(Resource resource) {
-        return NoMajorityException.mayNotAsk(resource, String.valueOf(whyNotAsking()));
-    }
-
     private void learn(ProcessId process, Moment now) {
         if (successor == null
                 && process.nodeId().equals(member.node())
@@ -254,7 +250,7 @@ final class PeerNode {
 
     /**
      * A wall clock that has run ahead of the monotonic one tells of a machine that was suspended, or set back to an earlier
-     * state: what is remembered may not be all that was granted, held and said. The clock goes on from where it would be, so
+     * state: this process may have forgotten grants, leases and messages. The clock goes on from where it would be, so
      * that no stamp is used again.
      */
     private Moment watch(Moment clocks) {

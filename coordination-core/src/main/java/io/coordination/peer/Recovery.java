@@ -3,6 +3,7 @@ package io.coordination.peer;
 import io.coordination.ProcessId;
 import io.coordination.peer.PeerMessage.KnownLease;
 import io.coordination.peer.PeerMessage.Read;
+import io.coordination.peer.PeerMessage.Standing;
 import io.coordination.peer.PeerMessage.State;
 import io.coordination.time.Moment;
 import java.util.LinkedHashMap;
@@ -93,14 +94,14 @@ final class Recovery {
         // After waiting, a voter relies on the clocks: no forgotten base is above its wall clock
         long floor = now.micros();
         for (Answer answer : adoptable()) {
-            floor = Math.max(floor, answer.floor);
+            floor = Math.max(floor, answer.standing.floor());
         }
         return floor;
     }
 
     void adopt(ObjLongConsumer<KnownLease> lease) {
         for (Answer answer : adoptable()) {
-            member.known().learn(answer.incarnations);
+            member.known().learn(answer.standing.incarnations());
             answer.leases.forEach((told, until) -> lease.accept(told, until));
         }
     }
@@ -115,7 +116,8 @@ final class Recovery {
     /** An answer whose sender was replaced since, as another answer knows, may lack what the successor knows. */
     boolean isVoid(String node, Answer answer) {
         return answers.values().stream()
-                .anyMatch(other -> other.incarnations.getOrDefault(node, Long.MIN_VALUE) > answer.incarnation);
+                .anyMatch(
+                        other -> other.standing.incarnations().getOrDefault(node, Long.MIN_VALUE) > answer.incarnation);
     }
 
     /** All voters have started anew, as this one has seen, and no other member may hold a lease. */
@@ -170,9 +172,8 @@ final class Recovery {
         final long incarnation;
         final long attempt;
         final boolean recovering;
-        final Map<String, Long> incarnations;
+        final Standing standing;
         final @Nullable Map<String, Long> coldVector;
-        final long floor;
 
         /** With the end of each one on the monotonic clock of this process. */
         final Map<KnownLease, Long> leases = new LinkedHashMap<>();
@@ -184,9 +185,8 @@ final class Recovery {
             this.incarnation = incarnation;
             this.attempt = state.attempt();
             this.recovering = state.recovering();
-            this.incarnations = state.standing().incarnations();
+            this.standing = state.standing();
             this.coldVector = state.coldVector();
-            this.floor = state.standing().floor();
             this.parts = new boolean[state.parts()];
             this.missing = state.parts();
         }

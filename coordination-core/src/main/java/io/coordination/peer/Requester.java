@@ -23,14 +23,12 @@ import org.jspecify.annotations.Nullable;
 /** The claims of one process. It forgets a resource that it neither wants nor holds. */
 final class Requester {
 
-    private final Requests requests;
-    private final Consumer<Resource> hints;
+    final Requests requests;
     private final Map<Resource, Claim> claims = new HashMap<>();
     private final Timers<Resource> timers = new Timers<>();
 
-    Requester(Requests requests, Consumer<Resource> hints) {
+    Requester(Requests requests) {
         this.requests = requests;
-        this.hints = hints;
     }
 
     // ---- calls of the lock manager
@@ -45,7 +43,7 @@ final class Requester {
             }
         }
         if (claim == null || claim.over) {
-            claim = new Claim(requests, hints, this::forget, request, now);
+            claim = new Claim(requests, this::forget, request, now);
             claims.put(request.resource(), claim);
         } else if (!claim.ticket.equals(request.ticket())) {
             reply.accept(new AcquireAnswer.Busy(

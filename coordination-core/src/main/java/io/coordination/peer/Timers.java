@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** When each of many things wants its next look. Those that want none are not in it. */
+/** The time of the next tick of each key. Keys that need no tick are not stored. */
 final class Timers<K> {
 
     static final long NEVER = Long.MAX_VALUE;

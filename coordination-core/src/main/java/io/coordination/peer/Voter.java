@@ -14,12 +14,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One vote: grants, queues and refuses for every resource. It says nothing until it is known that what it may have granted
- * before it lost its memory has been told or has run out; see {@link Recovery}.
+ * One vote: grants, queues and refuses for every resource. After a loss of memory it is silent until other voters have
+ * told it its earlier grants, or these have run out; see {@link Recovery}.
  */
 final class Voter {
 
@@ -96,7 +97,7 @@ final class Voter {
                         + " on all members, or make it a voter.";
     }
 
-    /** Takes up what waited for the ceiling to be stored, or turns it away. */
+    /** Serves or refuses the requests that waited for the ceiling to be stored. */
     void ceilingTried(Moment now) {
         List<Uncovered> waiting = List.copyOf(uncovered);
         uncovered.clear();
@@ -126,23 +127,20 @@ final class Voter {
         }
     }
 
-    /** First the new incarnation is noted, then what is known is told: what is granted later carries the note. */
+    /** Notes the new incarnation before it tells its leases, so that every later grant carries that incarnation. */
     void read(ProcessId from, Read read, Moment now) {
         member.known().learn(from.nodeId(), from.incarnation());
-        List<KnownLease> leases = new ArrayList<>();
-        if (recovery.isIn()) {
-            forEach(record -> {
-                KnownLease lease = record.lease(now);
-                if (lease != null) {
-                    leases.add(lease);
-                }
-            });
-        }
+        boolean recovers = !recovery.isIn();
+        List<KnownLease> leases = recovers
+                ? List.of()
+                : records()
+                        .map(record -> record.lease(now))
+                        .filter(Objects::nonNull)
+                        .toList();
         List<List<KnownLease>> parts = StateParts.of(leases, member.self());
         Standing standing = new Standing(member.known().all(), highestFloor());
         for (int part = 0; part < parts.size(); part++) {
             List<KnownLease> some = parts.get(part);
-            boolean recovers = !recovery.isIn();
             answers.send(
                     from,
                     new State(read.attempt(), standing, recovers, recovery.coldVector(), part, parts.size(), some));
@@ -246,14 +244,11 @@ final class Voter {
     }
 
     long highestFloor() {
-        long[] highest = {answers.floorOfAll};
-        forEach(record -> highest[0] = Math.max(highest[0], record.floor()));
-        return highest[0];
+        return records().mapToLong(VoterRecord::floor).reduce(answers.floorOfAll, Math::max);
     }
 
-    private void forEach(Consumer<VoterRecord> look) {
-        young.values().forEach(look);
-        old.values().forEach(look);
+    private Stream<VoterRecord> records() {
+        return Stream.concat(young.values().stream(), old.values().stream());
     }
 
     private record Uncovered(ProcessId from, Ask ask) {}

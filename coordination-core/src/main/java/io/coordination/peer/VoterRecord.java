@@ -181,8 +181,8 @@ final class VoterRecord {
     }
 
     /**
-     * An owner without a majority, of whom an earlier ticket waits to be yielded to, gets no new base: that would raise the floor
-     * above the base of the one that is to have the lease.
+     * An owner without a majority gets no new base while an earlier ticket waits for it to yield. A new base would raise the floor
+     * above the base of that waiter.
      */
     boolean keepsBase(VoterLease current, Ask ask) {
         return !ask.held()
@@ -321,7 +321,8 @@ final class VoterRecord {
         VoterLease current = lease;
         boolean behindEarlier = current != null && current.ticket().compareTo(ask.ticket()) < 0
                 || !queue.isEmpty() && queue.get(0).ticket.compareTo(ask.ticket()) < 0;
-        long free = current != null ? current.until() : reservedFor != null ? reservedUntil : now.nanos();
+        long unreserved = reservedFor != null ? reservedUntil : now.nanos();
+        long free = current != null ? current.until() : unreserved;
         Duration remaining = Duration.ofNanos(Math.max(0, free - now.nanos()));
         ProcessId owner = current == null ? null : current.owner();
         answers.send(from, new Queued(resource, ask.stamp(), answers.standing(floor), remaining, owner, behindEarlier));

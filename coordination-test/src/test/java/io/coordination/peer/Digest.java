@@ -35,7 +35,6 @@ final class Digest {
             "Vote.answered",
             "Replies.renew",
             "Claim.backOff",
-            "PeerNode.refusals",
             "Requests.refusals",
             "PeerNode.lastLook");
 

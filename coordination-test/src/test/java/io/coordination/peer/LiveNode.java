@@ -134,7 +134,7 @@ final class LiveNode {
         Claim claim = node.requester().claim(SEAT);
         long heldAt = 0;
         for (int at = 0; claim != null && at <= bounds.ticks(); at++) {
-            heldAt |= claim.isHeld(ExploreBounds.at(at)) ? 1L << at : 0;
+            heldAt |= Kept.isHeld(claim, ExploreBounds.at(at)) ? 1L << at : 0;
         }
         return heldAt;
     }

@@ -181,7 +181,7 @@ final class Mutations {
                         "R7 a base is used again",
                         STUCK,
                         WAITING,
-                        Mutant.of(Claim.class, "requests.nextBase(ticket, now)", "1_000_000_001")),
+                        Mutant.of(Claim.class, "long freshBase(Moment now) {", "$0 if (true) return 1_000_000_001;")),
                 common("R8 never asks again", STUCK, WAITING, Mutant.of(Claim.class, "askAgain(now);", "")),
                 common(
                         "I1 a restarted process looks like the one before",
@@ -244,7 +244,7 @@ final class Mutations {
                         "S4 incarnations are not adopted",
                         EITHER,
                         READING.withVoters(5),
-                        Mutant.of(Recovery.class, "member.known().learn(answer.incarnations);", "")),
+                        Mutant.of(Recovery.class, "member.known().learn(answer.standing.incarnations());", "")),
                 rare(
                         "S4 floors are not adopted",
                         TOKEN,
@@ -303,7 +303,7 @@ final class Mutations {
                         "R10 a process asks while its own voter recovers",
                         EITHER,
                         FRESH,
-                        Mutant.of(PeerNode.class, "return isIn() ?", "return true ?")));
+                        Mutant.of(PeerNode.class, "return isIn() ? null", "return true ? null")));
     }
 
     static Mutation named(String rule) {

@@ -271,7 +271,7 @@ final class PeerScript {
 
         boolean holds() {
             Claim claim = node().requester().claim(SEAT);
-            return claim != null && claim.isHeld(now());
+            return claim != null && Kept.isHeld(claim, now());
         }
 
         private Ticket ticket() {
@@ -285,7 +285,7 @@ final class PeerScript {
         @SuppressWarnings("ReferenceEquality") // each claim is a turn of its own
         private void look() {
             Claim claim = node().requester().claim(SEAT);
-            if (claim != null && claim != seen && claim.isHeld(now())) {
+            if (claim != null && claim != seen && Kept.isHeld(claim, now())) {
                 seen = claim;
                 tokenFell |= claim.base <= lastToken;
                 lastToken = claim.base;

@@ -246,7 +246,7 @@ final class PeerWalk {
         Member holder = null;
         for (Member member : members) {
             Claim claim = member.claim();
-            if (claim == null || !claim.isHeld(member.here())) {
+            if (claim == null || !Kept.isHeld(claim, member.here())) {
                 continue;
             }
             if (holder != null) {
