@@ -23,7 +23,6 @@ public final class Body {
         }
     }
 
-    /** {@return a message of this array} */
     public static Body of(byte[] bytes) {
         return new Body(bytes, 0, bytes.length);
     }
@@ -53,7 +52,6 @@ public final class Body {
         return offset;
     }
 
-    /** {@return how many bytes it has} */
     public int length() {
         return length;
     }

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
  * Carries messages between the processes of a cluster. A message may be lost, may come twice after a link broke, and may overtake messages
  * of another lane. Within one lane of one link the order is kept.
  *
- * <p>Threads: any. Blocking: never. Failure: what cannot be sent is lost, and counted.
+ * <p>Threads: any. Blocking: never. Failure: a message that cannot be sent is lost, and counted.
  */
 public interface Channel {
 
@@ -41,11 +41,7 @@ public interface Channel {
     @FunctionalInterface
     interface Receiver {
 
-        /**
-         * Takes a message.
-         *
-         * @throws MalformedMessageException if these bytes are no message; that is counted, and the message dropped
-         */
+        /** Takes a message. If it throws {@link MalformedMessageException}, that is counted, and the message is dropped. */
         void received(ProcessId from, Body body) throws MalformedMessageException;
     }
 
@@ -56,7 +52,6 @@ public interface Channel {
         void received(ProcessId from, List<Body> bodies, Consumer<? super MalformedMessageException> malformed);
     }
 
-    /** Ends what was subscribed. */
     @FunctionalInterface
     interface Subscription extends AutoCloseable {
 

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * The first thing that one end of a link says: named fields about itself. All are kept as they came, because proofs cover also fields of
@@ -14,7 +15,6 @@ import java.util.TreeMap;
  */
 public record Greeting(SortedMap<String, String> fields) {
 
-    /** The most fields of a greeting. */
     public static final int MOST_FIELDS = 32;
 
     /** The most characters of a name or value. */
@@ -57,6 +57,15 @@ public record Greeting(SortedMap<String, String> fields) {
             return new ProcessId(required(NODE), Long.parseLong(required(INCARNATION)));
         } catch (IllegalArgumentException e) {
             throw new LinkRefusedException(Cause.MALFORMED, "its identity is not valid: " + e.getMessage());
+        }
+    }
+
+    /** @param parser throws {@link NumberFormatException} if it cannot read the field */
+    <T> T required(String name, Function<String, T> parser) throws LinkRefusedException {
+        try {
+            return parser.apply(required(name));
+        } catch (NumberFormatException e) {
+            throw new LinkRefusedException(Cause.MALFORMED, "its " + name + " cannot be read.");
         }
     }
 

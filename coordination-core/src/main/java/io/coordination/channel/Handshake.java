@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class Handshake {
 
     private final LinkIdentity own;
+    private final String node;
     private @Nullable Greeting dialer;
     private @Nullable Greeting acceptor;
     private @Nullable Greeting theirs;
@@ -30,6 +32,7 @@ final class Handshake {
 
     Handshake(LinkIdentity own) {
         this.own = own;
+        this.node = own.self().nodeId();
         this.secret = own.secret();
     }
 
@@ -85,17 +88,13 @@ final class Handshake {
         if (!to.equals(own.self().toString())) {
             String reason = process() + " looks for " + to + " at an address that belongs to " + own.self() + " now.";
             // The dialer has not heard of a restart yet
-            throw to.startsWith(own.self().nodeId() + "/")
+            throw to.startsWith(node + "/")
                     ? LinkRefusedException.forNow(reason)
                     : new LinkRefusedException(
                             Cause.IDENTITY,
                             reason + " If this goes on, give each instance its own coordination.peers.advertise.");
         }
-        try {
-            rank = Integer.parseInt(hello.required(Greeting.RANK));
-        } catch (NumberFormatException e) {
-            throw new LinkRefusedException(Cause.MALFORMED, "its rank cannot be read.");
-        }
+        rank = hello.required(Greeting.RANK, Integer::valueOf);
         findSecret(process());
     }
 
@@ -134,7 +133,7 @@ final class Handshake {
     private Greeting greeting(Moment now) {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put(Greeting.CLUSTER, own.cluster());
-        fields.put(Greeting.NODE, own.self().nodeId());
+        fields.put(Greeting.NODE, node);
         fields.put(Greeting.INCARNATION, Long.toString(own.self().incarnation()));
         fields.put(Greeting.GROUP, own.group());
         fields.put(
@@ -155,46 +154,41 @@ final class Handshake {
         if (!cluster.equals(own.cluster())) {
             throw new LinkRefusedException(
                     Cause.CLUSTER,
-                    "it is of cluster \"" + cluster + "\", and " + own.self().nodeId() + " of \"" + own.cluster()
+                    "it is of cluster \"" + cluster + "\", and " + node + " of \"" + own.cluster()
                             + (own.secrets() != null
                                     ? "\". The address belongs to another application now. If this goes on, check coordination.peers.advertise."
                                     : "\". Give all instances the same coordination.peers.cluster, or this one other members."));
         }
         other = theirs.process();
         theirs.required(Greeting.NONCE);
-        version = highestCommon(theirs.required(Greeting.VERSIONS));
-        if (process().nodeId().equals(own.self().nodeId())) {
+        version = highestCommon(theirs);
+        if (process().nodeId().equals(node)) {
             throw new LinkRefusedException(
                     Cause.IDENTITY,
-                    "both ends are " + own.self().nodeId() + ", as " + process() + " and " + own.self()
+                    "both ends are " + node + ", as " + process() + " and " + own.self()
                             + ". Give each instance its own coordination.node-id, and each node its own address.");
         }
     }
 
-    private int highestCommon(String versions) throws LinkRefusedException {
-        try {
-            return Arrays.stream(versions.split(",", -1))
-                    .map(Integer::valueOf)
-                    .filter(own.versions()::contains)
-                    .max(Integer::compare)
-                    .orElseThrow(() -> new LinkRefusedException(
-                            Cause.VERSION,
-                            "it speaks versions " + versions + " of the protocol, and "
-                                    + own.self().nodeId() + " speaks " + own.versions()
-                                    + ". Update one release after another."));
-        } catch (NumberFormatException e) {
-            throw new LinkRefusedException(Cause.MALFORMED, "its versions cannot be read.");
+    private int highestCommon(Greeting theirs) throws LinkRefusedException {
+        OptionalInt highest = theirs.required(
+                Greeting.VERSIONS,
+                text -> Arrays.stream(text.split(",", -1))
+                        .mapToInt(Integer::parseInt)
+                        .filter(own.versions()::contains)
+                        .max());
+        if (highest.isEmpty()) {
+            throw new LinkRefusedException(
+                    Cause.VERSION,
+                    "it speaks versions " + theirs.required(Greeting.VERSIONS) + " of the protocol, and " + node
+                            + " speaks " + own.versions() + ". Update one release after another.");
         }
+        return highest.getAsInt();
     }
 
     /** @param asked when the other end was asked for its clock; null if it was not. Then only a clock that is ahead is found. */
     private void requireClock(Greeting theirs, @Nullable Moment asked, Moment now) throws LinkRefusedException {
-        long clock;
-        try {
-            clock = Long.parseLong(theirs.required(Greeting.CLOCK));
-        } catch (NumberFormatException e) {
-            throw new LinkRefusedException(Cause.MALFORMED, "its clock cannot be read.");
-        }
+        long clock = theirs.required(Greeting.CLOCK, Long::valueOf);
         long ahead = clock - now.micros();
         long behind = asked == null ? 0 : asked.micros() - clock;
         long most = own.maxClockDifference().toNanos() / 1_000;
@@ -202,9 +196,7 @@ final class Handshake {
             throw new LinkRefusedException(
                     Cause.CLOCK,
                     "its clock is " + Math.max(ahead, behind) / 1_000 + (ahead > behind ? " ms ahead of" : " ms behind")
-                            + " that of "
-                            + own.self().nodeId() + ", and "
-                            + own.maxClockDifference().toMillis()
+                            + " that of " + node + ", and " + most / 1_000
                             + " ms are allowed. Synchronise the clocks of the machines"
                             + " (NTP), or raise coordination.peers.max-clock-difference on all instances.");
         }
@@ -222,7 +214,7 @@ final class Handshake {
         if (secret != null && !MessageDigest.isEqual(proof(whose).getBytes(UTF_8), proof.getBytes(UTF_8))) {
             throw new LinkRefusedException(
                     Cause.SECRET,
-                    "it does not know the secret of " + own.self().nodeId()
+                    "it does not know the secret of " + node
                             + ". Give all instances the same coordination.peers.secret.");
         }
     }

@@ -130,17 +130,8 @@ final class Link {
     }
 
     void tick(Moment now) {
-        if (state == LinkState.OPENING && !dialed.isEmpty() && now.nanos() >= deadline) {
-            end(
-                    null,
-                    "its address did not answer within " + LinkLimits.HANDSHAKE.toSeconds()
-                            + " s: check that the instance runs, and the firewalls in between.",
-                    false);
-        } else if (state == LinkState.GREETED && handshake.isWithDiscovered() && now.nanos() >= deadline) {
-            end(null, "it did not answer within " + LinkLimits.HANDSHAKE.toSeconds() + " s.", false);
-        } else if (state.isInHandshake() && now.nanos() >= deadline) {
-            refuse(new LinkRefusedException(
-                    Cause.TOO_LATE, "it did not show who it is within " + LinkLimits.HANDSHAKE.toSeconds() + " s."));
+        if (state.isInHandshake() && now.nanos() >= deadline) {
+            timedOut();
         } else if (state == LinkState.UP) {
             if (now.nanos() - lastHeard >= LinkLimits.GONE_AFTER.toNanos()) {
                 end(null, "nothing was heard of it for " + LinkLimits.GONE_AFTER.toSeconds() + " s.", false);
@@ -148,6 +139,21 @@ final class Link {
                 nextPing = now.nanos() + LinkLimits.PING_INTERVAL.toNanos();
                 out.ping = new Frame.Ping(now.nanos());
             }
+        }
+    }
+
+    private void timedOut() {
+        String within = " within " + LinkLimits.HANDSHAKE.toSeconds() + " s";
+        if (state == LinkState.OPENING && !dialed.isEmpty()) {
+            end(
+                    null,
+                    "its address did not answer" + within
+                            + ": check that the instance runs, and the firewalls in between.",
+                    false);
+        } else if (state == LinkState.GREETED && handshake.isWithDiscovered()) {
+            end(null, "it did not answer" + within + ".", false);
+        } else {
+            refuse(new LinkRefusedException(Cause.TOO_LATE, "it did not show who it is" + within + "."));
         }
     }
 
@@ -183,7 +189,10 @@ final class Link {
     }
 
     long due() {
-        return state.isInHandshake() ? deadline : state == LinkState.UP ? nextPing : Long.MAX_VALUE;
+        if (state == LinkState.CLOSED) {
+            return Long.MAX_VALUE;
+        }
+        return state == LinkState.UP ? nextPing : deadline;
     }
 
     View view() {

@@ -28,17 +28,6 @@ record LinkIdentity(
         @Nullable Function<ProcessId, @Nullable Secret> secrets,
         @Nullable Route route) {
 
-    LinkIdentity(
-            ProcessId self,
-            String cluster,
-            String group,
-            @Nullable Secret secret,
-            List<Integer> versions,
-            Duration maxClockDifference,
-            Supplier<String> nonces) {
-        this(self, cluster, group, secret, versions, maxClockDifference, nonces, null, null);
-    }
-
     LinkIdentity towardsDiscovered(Function<ProcessId, @Nullable Secret> known, @Nullable Route dialed) {
         return new LinkIdentity(self, cluster, group, null, versions, maxClockDifference, nonces, known, dialed);
     }

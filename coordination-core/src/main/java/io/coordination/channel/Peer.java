@@ -31,7 +31,7 @@ final class Peer {
     private @Nullable String problem = "it has not linked yet.";
     private MemberState state = MemberState.GONE;
 
-    /** Of the end with the smaller node id. It grows with the number of processes, which may all start at once. */
+    /** The end with the smaller node id dials earlier by this time. It grows with the number of processes, which may all start at once. */
     private long headStart;
 
     private long goneAt = Long.MIN_VALUE;
@@ -142,11 +142,10 @@ final class Peer {
     void unlinked(LinkRunner former, String reason, boolean said, Moment now) {
         link = null;
         problem = reason;
-        goneAt = said
-                ? now.nanos()
-                : contact == null
-                        ? now.nanos() + LinkLimits.GONE_AFTER.toNanos()
-                        : former.lastHeard + LinkLimits.DISCOVERED_GONE_AFTER.toNanos();
+        long silentUntil = contact == null
+                ? now.nanos() + LinkLimits.GONE_AFTER.toNanos()
+                : former.lastHeard + LinkLimits.DISCOVERED_GONE_AFTER.toNanos();
+        goneAt = said ? now.nanos() : silentUntil;
         for (Route route : routes) {
             route.failures = 0;
             route.problem = null;

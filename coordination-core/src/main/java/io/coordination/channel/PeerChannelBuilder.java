@@ -87,6 +87,7 @@ public final class PeerChannelBuilder {
     }
 
     LinkIdentity identity() {
-        return new LinkIdentity(self, cluster, group, secret, VERSIONS, maxClockDifference, new SecureNonces());
+        return new LinkIdentity(
+                self, cluster, group, secret, VERSIONS, maxClockDifference, new SecureNonces(), null, null);
     }
 }

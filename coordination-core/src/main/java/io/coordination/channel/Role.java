@@ -2,8 +2,6 @@ package io.coordination.channel;
 
 /** The two ends of a link. */
 enum Role {
-    /** Opened it. */
     DIALER,
-    /** Was dialed. */
     ACCEPTOR
 }

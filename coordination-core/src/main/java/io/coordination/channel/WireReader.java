@@ -94,7 +94,6 @@ public class WireReader {
         return count;
     }
 
-    /** {@return a text} */
     public final String text(int mostCharacters) throws MalformedMessageException {
         int size = count(MOST_BYTES_OF_A_CHARACTER * mostCharacters, 1);
         if (size == 0) {

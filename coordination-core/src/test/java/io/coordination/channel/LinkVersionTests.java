@@ -46,6 +46,8 @@ class LinkVersionTests {
                 Secret.of("ein Geheimnis für Tests"),
                 List.of(1),
                 Duration.ofSeconds(1),
-                () -> "nonce of " + node);
+                () -> "nonce of " + node,
+                null,
+                null);
     }
 }

@@ -353,7 +353,9 @@ class HandshakeTests {
                 secret,
                 versions,
                 Duration.ofSeconds(1),
-                () -> node + System.identityHashCode(drawn) + drawn[0]++);
+                () -> node + System.identityHashCode(drawn) + drawn[0]++,
+                null,
+                null);
     }
 
     private final class End implements Link.Listener {

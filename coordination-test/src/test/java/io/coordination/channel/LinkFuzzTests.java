@@ -98,7 +98,9 @@ class LinkFuzzTests {
                 SECRET,
                 List.of(1),
                 Duration.ofSeconds(1),
-                () -> "nonce " + drawn[0]++);
+                () -> "nonce " + drawn[0]++,
+                null,
+                null);
     }
 
     /** Says frames that are half right at best: it knows everything but the secret. */

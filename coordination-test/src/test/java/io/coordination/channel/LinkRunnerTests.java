@@ -73,7 +73,15 @@ class LinkRunnerTests {
 
     private LinkRunner link(String self, String dialed) {
         LinkIdentity identity = new LinkIdentity(
-                new ProcessId(self, 1), "tests", "group", null, List.of(1), Duration.ofSeconds(1), () -> self);
+                new ProcessId(self, 1),
+                "tests",
+                "group",
+                null,
+                List.of(1),
+                Duration.ofSeconds(1),
+                () -> self,
+                null,
+                null);
         return new LinkRunner(dialed, link -> new Ignoring(), identity, time);
     }
 
