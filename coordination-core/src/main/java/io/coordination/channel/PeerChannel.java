@@ -2,8 +2,8 @@ package io.coordination.channel;
 
 import io.coordination.ProcessId;
 import io.coordination.runtime.EffectQueue;
+import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
-import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,7 +31,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
 
     private final LinkIdentity own;
     private final TimeSource time;
-    private final Scheduler scheduler;
+    private final Alarm alarm;
     private final Transport transport;
     private final boolean listens;
     private final @Nullable Runnable onUnknown;
@@ -45,14 +45,12 @@ public final class PeerChannel implements Channel, AutoCloseable {
     // Under the lock
     private final Membership membership;
     private final LinkLog log = new LinkLog();
-    private Scheduler.@Nullable Scheduled timer;
-    private long timerSetFor = Long.MAX_VALUE;
     private boolean closed;
 
     PeerChannel(PeerChannelBuilder from) {
         this.own = from.identity();
         this.time = from.time;
-        this.scheduler = from.scheduler;
+        this.alarm = new Alarm(from.scheduler, this::tick);
         this.transport = from.transport;
         String self = own.self().nodeId();
         this.onUnknown = from.onUnknown;
@@ -69,7 +67,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
         if (listens) {
             transport.listen(() -> open(null));
         }
-        tick();
+        alarm.ringNoLaterThan(tick());
     }
 
     /** Links with these processes from now on. Links with others stay while they work. Only if it {@link #discovers}. */
@@ -135,7 +133,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
                 .sum();
     }
 
-    /** Of the links that are up. Not to be called under the lock. */
+    /** The views of the links that are up. Not to be called under the lock. */
     private Map<LinkRunner, Link.View> views() {
         Map<LinkRunner, Link.View> views = new HashMap<>();
         for (LinkRunner link : links) {
@@ -167,12 +165,10 @@ public final class PeerChannel implements Channel, AutoCloseable {
         boolean wasClosed = locked(() -> {
             boolean before = closed;
             closed = true;
-            if (timer != null) {
-                timer.cancel();
-            }
             return before;
         });
         if (!wasClosed) {
+            alarm.close();
             disconnect(own.self() + " is shutting down.");
             transport.close();
         }
@@ -190,31 +186,24 @@ public final class PeerChannel implements Channel, AutoCloseable {
         return link;
     }
 
-    private void tick() {
+    /** Returns when the next tick is due. */
+    private long tick() {
         links.forEach(LinkRunner::tick);
         List<Route> toDial = locked(() -> closed ? List.of() : membership.tick(time.now()));
         toDial.forEach(route -> transport.dial(route.address, open(route)));
         effects.run();
         long pings = links.stream().mapToLong(LinkRunner::due).min().orElse(Long.MAX_VALUE);
         long check = time.nanos() + LinkLimits.PING_INTERVAL.toNanos();
-        wake(Math.min(Math.min(pings, check), locked(membership::due)));
+        return afterPause(Math.min(Math.min(pings, check), locked(membership::due)));
     }
 
     /** Has {@link #tick} run at this time, if it would run later. */
     private void wake(long due) {
-        locked(() -> {
-            if (!closed && due < timerSetFor) {
-                if (timer != null) {
-                    timer.cancel();
-                }
-                timerSetFor = Math.max(due, time.nanos() + SHORTEST_PAUSE);
-                timer = scheduler.at(timerSetFor, () -> {
-                    locked(() -> timerSetFor = Long.MAX_VALUE);
-                    tick();
-                });
-            }
-            return null;
-        });
+        alarm.ringNoLaterThan(afterPause(due));
+    }
+
+    private long afterPause(long due) {
+        return Math.max(due, time.nanos() + SHORTEST_PAUSE);
     }
 
     private void tell(MemberChange change) {
@@ -336,8 +325,8 @@ public final class PeerChannel implements Channel, AutoCloseable {
             long due = locked(() -> {
                 Moment now = time.now();
                 if (cause != null) {
-                    String other = process != null ? process.toString() : failed != null ? failed.node : link.remote;
-                    log.refused(cause, other, reason, now);
+                    String end = failed != null ? failed.node : link.remote;
+                    log.refused(cause, process != null ? process.toString() : end, reason, now);
                 }
                 membership.ended(link, reason, said, now);
                 if (route != null) {

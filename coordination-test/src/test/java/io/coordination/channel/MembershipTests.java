@@ -44,6 +44,22 @@ class MembershipTests {
     }
 
     @Test
+    void changesThatFollowEachOtherCloselyDoNotPostponeDialing() {
+        PeerChannel a = new PeerChannelBuilder(
+                        new ProcessId("a", 1), network.transport("a"), network.time(), network.scheduler())
+                .discovering(() -> {})
+                .build();
+        a.start();
+        Contact absent =
+                new Contact(new ProcessId("b", 1), List.of(network.address("b")), Secret.of("a secret for tests only"));
+
+        network.await("an attempt to dial", () -> {
+            a.discovered(List.of(absent));
+            return a.counts().dialFailures() > 0;
+        });
+    }
+
+    @Test
     void whoseLinkBreaksIsSuspectedAndUpAgainWithoutBeingGone() {
         PeerChannel a = started("a", 1);
         PeerChannel b = started("b", 1);
