@@ -10,9 +10,7 @@ import io.coordination.channel.MemberChange;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.Stepper;
-import io.coordination.runtime.SystemScheduler;
 import io.coordination.time.Alarm;
-import io.coordination.time.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -32,7 +30,6 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
     private final Refusals refusals;
     private final Payloads payloads;
     private final Duration farewell;
-    private final @Nullable Scheduler ownScheduler;
     private final Stepper stepper;
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
@@ -49,9 +46,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         refusals = new Refusals(observers);
         payloads = new Payloads(from.codec, refusals);
         farewell = from.farewell;
-        Scheduler scheduler = from.scheduler != null ? from.scheduler : new SystemScheduler(from.time);
-        ownScheduler = from.scheduler != null ? null : scheduler;
-        stepper = new Stepper(from.time, scheduler, this::settle);
+        stepper = new Stepper(from.time, from.scheduler, this::settle);
         HandlerCall call = new HandlerCall(payloads, from.deadLetters, from.kept, observers, from.time);
         effects = new EffectRunner(from.self, from.settings, channel, from.workers(), call, stepper);
         broadcast = effects.broadcast;
@@ -186,9 +181,6 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
             publications.late(Alarm.NEVER).forEach(each -> fail(each, "will not be: this process is shutting down."));
         });
         stepper.close();
-        if (ownScheduler != null) {
-            ownScheduler.close();
-        }
     }
 
     private void giveUp(Publication kept) {

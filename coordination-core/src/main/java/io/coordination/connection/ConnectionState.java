@@ -1,7 +1,11 @@
 package io.coordination.connection;
 
+import io.coordination.channel.Member;
+import io.coordination.channel.MemberState;
 import io.coordination.state.StateDefinition;
 import io.coordination.state.StateDefinitionBuilder;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The state of a connection. */
 public enum ConnectionState {
@@ -39,5 +43,23 @@ public enum ConnectionState {
                 .transition(FAILED, CONNECTING)
                 .transitionFromAny(CLOSED, plain -> plain)
                 .build();
+    }
+
+    /** Returns the next state of the connection to the other instances; null if this one is right. */
+    @Nullable
+    ConnectionState nextOfLinks(List<Member> members, boolean areDiscovered) {
+        boolean isHopeless = members.stream().allMatch(member -> member.state() == MemberState.GONE);
+        // The only copy of an application lacks no link
+        boolean isLinked =
+                members.stream().anyMatch(member -> member.state() == MemberState.UP) || isHopeless && areDiscovered;
+        ConnectionState withoutLink = isHopeless ? FAILED : null;
+        return switch (this) {
+            case DISCONNECTED -> CONNECTING;
+            case CONNECTING -> isLinked ? CONNECTED : null;
+            case CONNECTED -> isLinked ? null : RECONNECTING;
+            case RECONNECTING -> isLinked ? CONNECTED : withoutLink;
+            case FAILED -> isLinked ? CONNECTING : null;
+            case CLOSED -> null;
+        };
     }
 }

@@ -10,17 +10,14 @@ import io.coordination.causal.Subscriber;
 import io.coordination.channel.Body;
 import io.coordination.channel.Channel;
 import io.coordination.channel.Member;
-import io.coordination.channel.MemberState;
 import io.coordination.connection.KnownConnections.Heard;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.Stepper;
-import io.coordination.runtime.SystemScheduler;
 import io.coordination.state.AtomicStateManager;
 import io.coordination.state.StateDefinition;
 import io.coordination.state.StateManagers;
 import io.coordination.time.Alarm;
-import io.coordination.time.Scheduler;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,13 +34,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Publishes the latest state of each own connection as a causal message. */
+/** The shell of {@link KnownConnections}: it sends reports as causal messages, and tells the watchers. */
 final class PublishedConnections implements ConnectionStateSynchronizer {
 
     static final String TOPIC = "coordination.connections";
 
     private static final PublishOptions AT_ONCE = PublishOptions.defaults().withWaitAtMost(Duration.ZERO);
-    private static final long TRIES_AGAIN = Duration.ofSeconds(1).toNanos();
     private static final long FAREWELL_MILLIS = 1_000;
 
     private final ProcessId self;
@@ -51,18 +47,12 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
     private final StateManagers managers;
     private final @Nullable Channel channel;
     private final Executor workers;
-    private final @Nullable Scheduler ownScheduler;
     private final Stepper stepper;
     private final List<Consumer<? super ConnectionStatus>> watchers = new CopyOnWriteArrayList<>();
 
     // Only used in steps
     private final Map<String, AtomicStateManager<ConnectionState, ?>> own = new TreeMap<>();
-    private final KnownConnections known = new KnownConnections();
-
-    /** The latest report of each own connection that has to be published. */
-    private final Map<String, Report> unpublished = new TreeMap<>();
-
-    private long publishAt = Alarm.NEVER;
+    private final KnownConnections known = new KnownConnections(new Effects());
     private boolean isStarted;
     private boolean isClosed;
 
@@ -72,9 +62,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         managers = from.managers;
         channel = from.channel;
         workers = from.workers;
-        Scheduler scheduler = from.scheduler != null ? from.scheduler : new SystemScheduler(from.time);
-        ownScheduler = from.scheduler != null ? null : scheduler;
-        stepper = new Stepper(from.time, scheduler, this::settle);
+        stepper = new Stepper(from.time, from.scheduler, now -> isStarted ? known.tick(now) : Alarm.NEVER);
     }
 
     @Override
@@ -98,43 +86,29 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         // The machine calls this before its next transition, so the versions come in their order
         Object unused = machine.watch((before, state) -> {
             Report report = new Report(self, name, machine.version(), state);
-            stepper.act(now -> {
-                hear(report, now);
-                unpublished.put(name, report);
-                publishAt = now;
-            });
+            stepper.act(now -> known.changed(report, now));
         });
         return machine;
     }
 
-    private void hear(Report report, long now) {
-        Heard heard = known.hear(report, now);
-        if (heard != null) {
+    private final class Effects implements KnownConnections.Outlet {
+
+        @Override
+        public void heard(Heard heard) {
             stepper.afterwards(() -> {
-                ConnectionStatus status = status(heard, now);
+                ConnectionStatus status = status(heard, heard.at());
                 new Observers<Consumer<? super ConnectionStatus>>(watchers).tell(watcher -> watcher.accept(status));
             });
         }
-    }
 
-    private long settle(long now) {
-        if (isStarted && publishAt <= now) {
-            publishAt = Alarm.NEVER;
-            List<Report> reports = List.copyOf(unpublished.values());
-            unpublished.clear();
-            reports.forEach(report -> stepper.afterwards(() -> publish(report)));
-        }
-        return isStarted ? publishAt : Alarm.NEVER;
-    }
-
-    private void publish(Report report) {
-        try {
-            Object unused = messages.publish(TOPIC, body(report.toText()), AT_ONCE);
-        } catch (MessageRefusedException later) {
-            // A later report of this connection replaces this one
-            stepper.act(now -> {
-                unpublished.putIfAbsent(report.name(), report);
-                publishAt = Math.min(publishAt, now + TRIES_AGAIN);
+        @Override
+        public void publish(Report report) {
+            stepper.afterwards(() -> {
+                try {
+                    Object unused = messages.publish(TOPIC, body(report.toText()), AT_ONCE);
+                } catch (MessageRefusedException later) {
+                    stepper.act(now -> known.refused(report, now));
+                }
             });
         }
     }
@@ -150,7 +124,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
     private void received(ReceivedMessage<Body> message) {
         Report report = Report.parse(text(message.payload()));
         if (report.owner().equals(message.id().sender())) {
-            stepper.act(now -> hear(report, now));
+            stepper.act(now -> known.hear(report, now));
         }
     }
 
@@ -166,7 +140,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         @Override
         public void restore(Body state) {
             List<Report> reports = Report.parseAll(text(state));
-            stepper.act(now -> reports.forEach(report -> hear(report, now)));
+            stepper.act(now -> reports.forEach(report -> known.hear(report, now)));
         }
     }
 
@@ -201,22 +175,8 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         }
     }
 
-    /** {@return the state to go to; null if the present one is right} */
     private @Nullable ConnectionState next(ConnectionState state) {
-
-        boolean isHopeless = members().stream().allMatch(member -> member.state() == MemberState.GONE);
-        // The only copy of an application lacks no link
-        boolean isLinked = members().stream().anyMatch(member -> member.state() == MemberState.UP)
-                || isHopeless && channel != null && channel.discovers();
-        ConnectionState withoutLink = isHopeless ? ConnectionState.FAILED : null;
-        return switch (state) {
-            case DISCONNECTED -> ConnectionState.CONNECTING;
-            case CONNECTING -> isLinked ? ConnectionState.CONNECTED : null;
-            case CONNECTED -> isLinked ? null : ConnectionState.RECONNECTING;
-            case RECONNECTING -> isLinked ? ConnectionState.CONNECTED : withoutLink;
-            case FAILED -> isLinked ? ConnectionState.CONNECTING : null;
-            case CLOSED -> null;
-        };
+        return state.nextOfLinks(members(), channel != null && channel.discovers());
     }
 
     private List<Member> members() {
@@ -276,8 +236,5 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
             // The others then suspect this connection
         }
         stepper.close();
-        if (ownScheduler != null) {
-            ownScheduler.close();
-        }
     }
 }

@@ -10,7 +10,6 @@ import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.Stepper;
-import io.coordination.runtime.SystemScheduler;
 import io.coordination.time.Alarm;
 import io.coordination.time.Scheduler;
 import java.time.Duration;
@@ -36,7 +35,6 @@ final class LeaseCoordinator implements InstanceCoordinator {
     private static final Duration FAREWELL = Duration.ofSeconds(2);
 
     private final @Nullable Channel channel;
-    private final @Nullable Scheduler ownScheduler;
     private final Stepper stepper;
     private final Listeners listeners;
     private final SortedMap<String, GroupMember> groups = new TreeMap<>();
@@ -54,9 +52,7 @@ final class LeaseCoordinator implements InstanceCoordinator {
             Executor callbacks,
             List<ElectionObserver> observing) {
         channel = participant.channel();
-        Scheduler scheduler = shared != null ? shared : new SystemScheduler(participant.time());
-        ownScheduler = shared != null ? null : scheduler;
-        stepper = new Stepper(participant.time(), scheduler, this::settle);
+        stepper = new Stepper(participant.time(), shared, this::settle);
         listeners = new Listeners(callbacks);
         List<ElectionObserver> all = new ArrayList<>(observing);
         all.add(listeners);
@@ -215,12 +211,7 @@ final class LeaseCoordinator implements InstanceCoordinator {
             isClosed = true;
             return leave("this process goes", now);
         });
-        return end.whenComplete((done, failure) -> {
-            stepper.close();
-            if (ownScheduler != null) {
-                ownScheduler.close();
-            }
-        });
+        return end.whenComplete((done, failure) -> stepper.close());
     }
 
     @Override

@@ -19,18 +19,21 @@ public final class Stepper {
     private final TimeSource time;
     private final LongUnaryOperator settle;
     private final Alarm alarm;
+    private final @Nullable Scheduler ownScheduler;
     private final EffectQueue effects = new EffectQueue();
     private final ReentrantLock lock = new ReentrantLock();
 
     /**
      * Takes the ports and the end of each step.
      *
-     * @param scheduler on the scale of {@code time}
+     * @param shared a timer on the scale of {@code time}; null for one of its own
      * @param settle does what is due at this moment, and returns the time at which it is to be called again
      */
-    public Stepper(TimeSource time, Scheduler scheduler, LongUnaryOperator settle) {
+    public Stepper(TimeSource time, @Nullable Scheduler shared, LongUnaryOperator settle) {
         this.time = time;
         this.settle = settle;
+        Scheduler scheduler = shared != null ? shared : new SystemScheduler(time);
+        this.ownScheduler = shared != null ? null : scheduler;
         this.alarm = new Alarm(scheduler, () -> {
             act(now -> {});
             return Alarm.NEVER;
@@ -70,5 +73,8 @@ public final class Stepper {
     /** Stops the steps that come by time alone. */
     public void close() {
         alarm.close();
+        if (ownScheduler != null) {
+            ownScheduler.close();
+        }
     }
 }

@@ -20,8 +20,7 @@ class PeerReadinessTests {
 
     @Test
     void whenItsVoteCountsUnlessTheApplicationHasTakenItsReadinessBack() {
-        try (Instances instances =
-                new Instances(Application.class, WebApplicationType.NONE)) {
+        try (Instances instances = new Instances(Application.class, WebApplicationType.NONE)) {
             instances.start("box-a");
             await(instances, "box-a", ReadinessState.REFUSING_TRAFFIC);
             assertThat(health(instances, "box-a")).isEqualTo(Status.OUT_OF_SERVICE);
