@@ -101,6 +101,11 @@ final class Outgoing {
         }
         List<Frame> batch = new ArrayList<>();
         int bytes = 0;
+        if (control.peek() instanceof Frame.Accepted) {
+            // The other end refuses any frame that overtakes the end of the handshake
+            controlBytes -= size(control.element());
+            batch.add(control.remove());
+        }
         if (toAcknowledge > acknowledged) {
             acknowledged = toAcknowledge;
             bytesToAcknowledge = 0;

@@ -86,6 +86,25 @@ class LinkRunnerTests {
     }
 
     @Test
+    void aPingDoesNotOvertakeTheEndOfTheHandshake() {
+        TestPipe pipe = new TestPipe();
+        TestPipe back = new TestPipe();
+        LinkRunner dialer = link("a", "b");
+        LinkRunner acceptor = link("b", "");
+        dialer.opened(pipe);
+        acceptor.opened(back);
+        back.holdsNext = true;
+        acceptor.received(pipe.frames.remove());
+        dialer.received(back.frames.remove());
+        acceptor.received(pipe.frames.remove());
+
+        acceptor.tick();
+        back.held.run();
+
+        assertThat(back.frames).hasExactlyElementsOfTypes(Frame.Accepted.class, Frame.Ping.class);
+    }
+
+    @Test
     void writesThatAreDoneAtOnceFollowOneAnotherAndDoNotNest() {
         TestPipe pipe = new TestPipe();
         TestPipe back = new TestPipe();
