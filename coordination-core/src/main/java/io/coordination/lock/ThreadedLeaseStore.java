@@ -1,5 +1,6 @@
 package io.coordination.lock;
 
+import io.coordination.runtime.BriefSpin;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.Workers;
 import io.coordination.time.Alarm;
@@ -57,6 +58,9 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
     /** For each resource with a running call, the calls that come after it. */
     private final Map<Resource, Queue<Runnable>> following = new ConcurrentHashMap<>();
 
+    /** The resource of the latest acquisition, if that came before the previous call for it had ended. */
+    private volatile @Nullable Resource takenAgain;
+
     private volatile @Nullable Throwable problem;
 
     /** The latest exception of the store itself: a call often runs out of time before the store says why. */
@@ -75,6 +79,7 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
 
     @Override
     public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
+        takenAgain = following.containsKey(request.resource()) ? request.resource() : null;
         new Call<AcquireAnswer>(
                         new Attempt(request),
                         AcquireAnswer.Unknown::new,
@@ -105,6 +110,10 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
     /** Saves a trip to the store if the next call for the resource is an acquisition. */
     private boolean releaseWithNext(Resource resource, Ticket ticket) throws Exception {
         Queue<Runnable> queue = following.get(resource);
+        if (queue != null && queue.isEmpty() && resource.equals(takenAgain)) {
+            // On a busy machine this thread has often displaced the one that is about to ask again
+            BriefSpin.giveWay();
+        }
         if (queue != null
                 && queue.peek() instanceof Call<?> next
                 && !next.isAnswered()
