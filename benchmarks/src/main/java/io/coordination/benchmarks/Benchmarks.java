@@ -70,6 +70,7 @@ public final class Benchmarks {
         all.put("page", PageSuite::run);
         all.put("states", () -> new StateSuite(comparison).run());
         all.put("failover", () -> new FailoverSuite(5 * rounds).run());
+        all.put("release", () -> new ReleaseSuite(comparison).run());
         return all;
     }
 }

@@ -23,6 +23,11 @@ public final class Comparison {
         return page;
     }
 
+    /** Returns today's time, divided by the time with these jars of the product. */
+    public Spread timesThatOf(String jars, Subject subject, Setting setting) throws RunnerException {
+        return rounds.timesThatOf(jars, subject, setting);
+    }
+
     /** Measures, and adds the table to a page. */
     public Compared addTo(Page page, List<Subject> subjects, Setting setting) throws RunnerException {
         Compared compared = new Compared(subjects, rounds.measure(subjects, setting));

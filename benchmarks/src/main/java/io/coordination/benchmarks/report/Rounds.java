@@ -1,5 +1,6 @@
 package io.coordination.benchmarks.report;
 
+import java.io.File;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -24,6 +25,8 @@ final class Rounds {
 
     /** What several threads do together is compiled later: after five iterations two threads were still ten times as slow. */
     private static final int WARM_UP = 10;
+
+    private static final String CLASS_PATH = "java.class.path";
 
     private final int rounds;
     private final TimeValue iteration;
@@ -50,6 +53,25 @@ final class Rounds {
             }
         }
         return all;
+    }
+
+    /** Today's time, divided by the time with these jars first on the class path. */
+    Spread timesThatOf(String jars, Subject subject, Setting setting) throws RunnerException {
+        List<Double> ratios = new ArrayList<>();
+        // JMH gives its forks the class path of this property
+        String own = System.getProperty(CLASS_PATH);
+        for (int round = 0; round < rounds; round++) {
+            double today = fork(subject, setting).getPrimaryResult().getScore();
+            System.setProperty(CLASS_PATH, jars + File.pathSeparator + own);
+            try {
+                double other = fork(subject, setting).getPrimaryResult().getScore();
+                System.out.printf("%s, round %d: %.0f ns beside %.0f ns%n", subject.label(), round + 1, today, other);
+                ratios.add(today / other);
+            } finally {
+                System.setProperty(CLASS_PATH, own);
+            }
+        }
+        return Spread.of(ratios);
     }
 
     private RunResult fork(Subject subject, Setting setting) throws RunnerException {
