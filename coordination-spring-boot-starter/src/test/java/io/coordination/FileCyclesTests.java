@@ -24,7 +24,7 @@ class FileCyclesTests {
             "ConnectionsBuilder PublishedConnections",
             "DistributedLockManager LockManagerBuilder StripedLockManager",
             "PeerChannel PeerChannelBuilder",
-            "PeerLeaseStore PeerLeaseStoreBuilder",
+            "PeerLeaseStore PeerLeaseStoreBuilder WarmUp",
             "PeerSynchronizer SynchronizerBuilder TransactionalSynchronizer",
             "StateDefinition StateDefinitionBuilder",
             "Transition TransitionBuilder TransitionContext",

@@ -6,6 +6,7 @@ import io.coordination.channel.MalformedMessageException;
 import io.coordination.election.ElectionMessage.Answer;
 import io.coordination.election.ElectionMessage.Call;
 import io.coordination.election.ElectionMessage.Decided;
+import io.coordination.lock.LocalLeaseStore;
 import io.coordination.lock.LockManagerBuilder;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.time.Scheduler;
@@ -46,6 +47,8 @@ final class WarmUp {
             public void close() {}
         };
         try (var locks = new LockManagerBuilder()
+                // With clocks of its own it is asked as a remote store is
+                .store(new LocalLeaseStore(new SystemTimeSource()))
                 .scheduler(never)
                 .executor(Runnable::run)
                 .build()) {
