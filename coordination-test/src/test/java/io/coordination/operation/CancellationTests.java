@@ -213,6 +213,10 @@ class CancellationTests {
             assertThat(report.late()).isEqualTo(cancels);
             assertThat(handle.result().isCompletedExceptionally()).isEqualTo(cancels);
         }
+        // A worker completes the futures of an operation before it tells the observers
+        while (settled.get() < rounds) {
+            Thread.onSpinWait();
+        }
         ops.close();
         assertThat(settled).hasValue(rounds);
         told.await();

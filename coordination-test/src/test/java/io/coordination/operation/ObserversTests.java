@@ -27,6 +27,16 @@ class ObserversTests {
         ops.close();
     }
 
+    /** A worker completes the futures of an operation before it tells the observers. */
+    private void awaitTold(String beginning) throws InterruptedException {
+        while (List.copyOf(told).stream().noneMatch(event -> event.startsWith(beginning))) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException("Not told of \"" + beginning + "\", but of " + told);
+            }
+            Thread.onSpinWait();
+        }
+    }
+
     /** Writes down what it is told. */
     private final class Writer implements OperationObserver {
         @Override
@@ -93,6 +103,7 @@ class ObserversTests {
         ops.letGo();
         report(stubborn);
         report(queued);
+        awaitTold("settled queued");
         ops.close();
         assertThat(told)
                 .containsExactly(
@@ -117,6 +128,7 @@ class ObserversTests {
         ops.time.advance(Duration.ofSeconds(35));
         ops.letGo();
         report(fails);
+        awaitTold("settled fails");
         ops.close();
         assertThat(told)
                 .containsSubsequence(
