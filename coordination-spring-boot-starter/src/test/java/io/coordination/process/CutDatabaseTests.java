@@ -92,6 +92,7 @@ class CutDatabaseTests {
 
         Awaitility.await().until(() -> lease.state() != LeaseState.HELD);
         Awaitility.await().until(() -> lease.state() == LeaseState.LOST);
+        Awaitility.await("listeners run on other threads").until(() -> !losses.isEmpty());
         assertThat(losses).extracting(LeaseLoss::reason).containsExactly(LeaseLoss.Reason.EXPIRED);
         assertThatExceptionOfType(LockNotAcquiredException.class)
                 .isThrownBy(() -> locks.acquire(SEAT, OPTIONS))
