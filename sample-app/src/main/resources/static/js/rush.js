@@ -11,6 +11,7 @@ let pending = false;
 const tickets = [...document.querySelectorAll('.ticket')].map((node) => ({
   kind: node.dataset.kind,
   button: node.querySelector('button'),
+  problem: node.querySelector('.problem'),
   body: node.querySelector('.body'),
   drawn: '',
 }));
@@ -46,7 +47,10 @@ async function run(ticket, soon) {
   if (!byId('size').reportValidity()) {
     return;
   }
-  tickets.forEach(({ button }) => enable(button, false));
+  for (const { button, problem } of tickets) {
+    enable(button, false);
+    problem.textContent = '';
+  }
   pending = true;
   ticket.drawn = '';
   const over = api.rush(ticket.kind === 'WITH_LOCK', byId('buyers').value, byId('seats').value);
@@ -58,13 +62,9 @@ async function run(ticket, soon) {
     news.textContent = `${plural(result.seatsSoldTwice, 'seat')} sold twice, ${plural(result.tickets, 'ticket')} sold.`;
   } catch (problem) {
     pending = false;
-    alertIn(ticket, problem instanceof api.Refused ? problem.message : 'The box office did not answer.');
+    ticket.problem.textContent = problem instanceof api.Refused ? problem.message : 'The box office did not answer.';
   }
   soon();
-}
-
-function alertIn(ticket, text) {
-  ticket.body.prepend(element('p', { class: 'problem', role: 'alert' }, text));
 }
 
 function draw(ticket, show, result) {

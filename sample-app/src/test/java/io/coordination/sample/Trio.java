@@ -31,6 +31,10 @@ public final class Trio implements ApplicationContextInitializer<ConfigurableApp
     private static final List<String> DATABASE =
             List.of("spring.datasource.url", "spring.datasource.username", "spring.data.redis.port");
 
+    /** All three stop when their JVM does. That must neither end a lease nor make an instance look gone. */
+    private static final Map<String, String> FOR_A_BUSY_MACHINE =
+            Map.of("coordination.peers.grant", "5s", "box-office.timeout", "30s");
+
     public static final Ports FREE = new Ports(ProcessHandle.current().pid());
 
     private final Map<String, ConfigurableApplicationContext> instances = new TreeMap<>();
@@ -38,14 +42,14 @@ public final class Trio implements ApplicationContextInitializer<ConfigurableApp
     @Override
     public void initialize(ConfigurableApplicationContext first) {
         ConfigurableEnvironment environment = first.getEnvironment();
-        Map<String, Object> ports = ports();
-        environment.getPropertySources().addFirst(new MapPropertySource("trio", ports));
+        Map<String, Object> settings = settings();
+        environment.getPropertySources().addFirst(new MapPropertySource("trio", settings));
         environment.getPropertySources().addFirst(new MapPropertySource("first", Map.of("box", BOXES.get(0))));
         first.getBeanFactory().registerSingleton("trio", this);
         first.addApplicationListener((ApplicationListener<ApplicationReadyEvent>) ready -> {
             if (ready.getApplicationContext() == first) {
                 instances.put(BOXES.get(0), first);
-                startOthers(environment, ports);
+                startOthers(environment, settings);
             }
         });
         first.addApplicationListener((ApplicationListener<ContextClosedEvent>) closed -> {
@@ -93,9 +97,9 @@ public final class Trio implements ApplicationContextInitializer<ConfigurableApp
         }
     }
 
-    private void startOthers(ConfigurableEnvironment environment, Map<String, Object> ports) {
+    private void startOthers(ConfigurableEnvironment environment, Map<String, Object> settings) {
         List<String> arguments = new ArrayList<>();
-        ports.forEach((name, value) -> arguments.add("--" + name + "=" + value));
+        settings.forEach((name, value) -> arguments.add("--" + name + "=" + value));
         DATABASE.stream()
                 .filter(environment::containsProperty)
                 .forEach(name -> arguments.add("--" + name + "=" + environment.getProperty(name)));
@@ -117,12 +121,12 @@ public final class Trio implements ApplicationContextInitializer<ConfigurableApp
         }
     }
 
-    private static Map<String, Object> ports() {
-        Map<String, Object> ports = new LinkedHashMap<>();
+    private static Map<String, Object> settings() {
+        Map<String, Object> settings = new LinkedHashMap<>(FOR_A_BUSY_MACHINE);
         for (String box : BOXES) {
-            ports.put("box-office.ports." + box, FREE.next());
-            ports.put("coordination.peers.members." + box, "ws://127.0.0.1:" + FREE.next());
+            settings.put("box-office.ports." + box, FREE.next());
+            settings.put("coordination.peers.members." + box, "ws://127.0.0.1:" + FREE.next());
         }
-        return ports;
+        return settings;
     }
 }

@@ -3,7 +3,6 @@ package io.coordination.sample.instance;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -20,14 +19,11 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 public class Everyone implements DisposableBean {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
-
     private final Instances instances;
     private final JsonMapper json;
     private final ExecutorService threads = Executors.newFixedThreadPool(2, new CustomizableThreadFactory("everyone-"));
     private final HttpClient client = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(PATIENCE)
             .executor(threads)
             .build();
 
@@ -64,7 +60,7 @@ public class Everyone implements DisposableBean {
 
     private CompletableFuture<HttpResponse<String>> get(String instance, String pathAndQuery) {
         var request = HttpRequest.newBuilder(instances.address(instance, pathAndQuery))
-                .timeout(PATIENCE)
+                .timeout(instances.timeout())
                 .build();
         return client.sendAsync(request, HttpResponse.BodyHandlers.ofString());
     }

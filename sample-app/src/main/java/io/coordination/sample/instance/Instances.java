@@ -1,6 +1,7 @@
 package io.coordination.sample.instance;
 
 import java.net.URI;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,10 +13,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param self the name of this one
  * @param addresses where browsers and buyers find each of them, by their names
+ * @param timeout how long this one waits for the answer of another
  */
 @ConfigurationProperties("box-office")
 public record Instances(
-        @DefaultValue("") String self, @DefaultValue Map<String, URI> addresses) {
+        @DefaultValue("") String self, @DefaultValue Map<String, URI> addresses, @DefaultValue("2s") Duration timeout) {
 
     public Instances {
         addresses = Collections.unmodifiableMap(new TreeMap<>(addresses));

@@ -25,6 +25,11 @@ final class Chromium implements AutoCloseable {
     private static final String PATIENCE =
             "const timeout = AbortSignal.timeout; AbortSignal.timeout = (millis) => timeout.call(AbortSignal, 12 * millis);";
 
+    /** Lets a test hold answers back: see {@link Page#whenUsable}. */
+    private static final String ANSWERS = """
+            const json = Response.prototype.json;
+            Response.prototype.json = function () { return json.call(this).finally(() => window.still); };""";
+
     private final Path profile;
     private final ChromeDriver driver;
 
@@ -44,7 +49,7 @@ final class Chromium implements AutoCloseable {
         try {
             Path profile = Files.createTempDirectory("chromium");
             var driver = new ChromeDriver(service, options(profile).setBinary(browser));
-            driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", PATIENCE));
+            driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", "{" + PATIENCE + ANSWERS + "}"));
             return new Chromium(profile, driver);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

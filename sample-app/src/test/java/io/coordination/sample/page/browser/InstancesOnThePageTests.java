@@ -88,7 +88,7 @@ class InstancesOnThePageTests {
 
     @Test
     void whileVotesDoNotCountYetNothingThatNeedsALockCanBePressed(Page page) {
-        assertThat(page.count(NEED_A_LOCK + "[aria-disabled=false]")).isEqualTo(3);
+        page.soon().untilAsserted(() -> assertThat(page.count(NEED_A_LOCK + "[aria-disabled=false]")).isEqualTo(3));
 
         pretend(page, "all[0].ready = false; all[0].report.peers.state = 'recovering';");
 
@@ -111,7 +111,7 @@ class InstancesOnThePageTests {
 
     @Test
     void eachOtherInstanceServesThePageAsWell(Page page) {
-        page.find("#instances a").click();
+        page.click("#instances a");
 
         page.soon().untilAsserted(() -> {
             assertThat(page.text("#node")).isEqualTo("box-b · scope: cluster box-office");

@@ -83,10 +83,11 @@ class KeyboardTests {
 
     @Test
     void enterAndSpaceStartARushAndTheFocusStays(Page page) {
-        page.press(Keys.TAB, Keys.TAB, Keys.TAB, Keys.TAB, "8", Keys.TAB, "6", Keys.TAB, Keys.ENTER);
+        page.press(Keys.TAB, Keys.TAB, Keys.TAB, Keys.TAB, "8", Keys.TAB, "6", Keys.TAB);
+        page.whenUsable("#without-lock .action", () -> page.press(Keys.ENTER));
         awaitRush(page, "WITHOUT_LOCK", "#without-lock");
 
-        page.press(Keys.TAB, Keys.SPACE);
+        page.whenUsable("#with-lock .action", () -> page.press(Keys.TAB, Keys.SPACE));
         awaitRush(page, "WITH_LOCK", "#with-lock");
         assertThat(page.text("#rush-news")).isEqualTo("0 seats sold twice, 6 tickets sold.");
     }

@@ -20,7 +20,7 @@ class LocksOnThePageTests {
     /** The demonstration goes on for some seconds after this test: no other one may start it. */
     @Test
     void whoHoldsALockAndHowManyWaitIsSeenAfterTheButtonIsPressed(Page page) {
-        page.find("#hold").click();
+        page.click("#hold");
 
         page.soon().untilAsserted(() -> {
             assertThat(page.text("#locks-news"))

@@ -95,6 +95,23 @@ final class Page {
         input.sendKeys(text);
     }
 
+    /** Waits until it can be used, and clicks it. */
+    void click(String css) {
+        whenUsable(css, () -> find(css).click());
+    }
+
+    /** Waits until it can be used, and acts. The page draws nothing meanwhile: that could disable it, or move it from under the mouse. */
+    void whenUsable(String css, Runnable action) {
+        soon().alias(css + " can be used")
+                .until(() -> this.<Boolean>run("still.js", "return holdStillIfUsable(arguments[0])", css));
+        try {
+            action.run();
+        } finally {
+            // Gone if the action has left the page
+            script("window.goOn?.()");
+        }
+    }
+
     /** Presses keys, whatever has the focus. */
     void press(CharSequence... keys) {
         new Actions(driver).sendKeys(keys).perform();

@@ -45,7 +45,7 @@ class PhoneTests {
         assertThat(page.<List<String>>run("reach.js", "return outOfReach()")).isEmpty();
         page.enter("#buyers", "8");
         page.enter("#seats", "6");
-        page.find("#with-lock .action").click();
+        page.click("#with-lock .action");
         page.soon()
                 .untilAsserted(
                         () -> assertThat(page.text("#rush-news")).isEqualTo("0 seats sold twice, 6 tickets sold."));

@@ -100,12 +100,12 @@ class PurchaseOnThePageTests {
     }
 
     private void choose(Page page, int place) {
-        page.find(seat(place)).click();
+        page.click(seat(place));
     }
 
     private static void buy(Page page, String trouble) {
-        page.find("#trouble option[value=" + trouble + "]").click();
-        page.find("#buy").click();
+        page.click("#trouble option[value=" + trouble + "]");
+        page.click("#buy");
     }
 
     /** Each line without its time. */

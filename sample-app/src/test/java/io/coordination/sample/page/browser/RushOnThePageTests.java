@@ -2,6 +2,8 @@ package io.coordination.sample.page.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Resource;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
@@ -15,6 +17,9 @@ class RushOnThePageTests {
 
     @Autowired
     RestTestClient http;
+
+    @Autowired
+    DistributedLockManager locks;
 
     BoxOfficeApi api;
 
@@ -50,18 +55,38 @@ class RushOnThePageTests {
         JsonNode before = api.get("/api/rushes");
         page.enter("#buyers", "501");
 
-        page.find("#with-lock .action").click();
+        page.click("#with-lock .action");
 
         assertThat(page.<Boolean>script("return document.activeElement.matches('#buyers:invalid')"))
                 .isTrue();
         assertThat(api.get("/api/rushes")).isEqualTo(before);
     }
 
+    @Test
+    void aRefusalStaysOnItsTicketUntilTheNextRush(Page page) throws InterruptedException {
+        locks.run(Resource.named("rush"), anotherRush -> {
+            page.click("#with-lock .action");
+            page.soon().untilAsserted(() -> assertThat(page.text("#with-lock .problem")).isNotEmpty());
+        });
+        // A rush of somebody else makes the page draw the ticket anew
+        api.post("/api/rush?locked=true&buyers=2&seats=3");
+        page.soon().untilAsserted(() -> assertThat(page.facts("#with-lock .facts")).containsEntry("seats sold", "3 of 3"));
+
+        assertThat(page.text("#with-lock .problem")).contains("\"rush\" was not acquired");
+        page.expectRefusals("/api/rush?");
+
+        rush(page, "#without-lock");
+
+        assertThat(page.text("#with-lock .problem")).isEmpty();
+    }
+
     private JsonNode rush(Page page, String ticket) {
         page.enter("#buyers", "40");
         page.enter("#seats", "24");
-        page.find(ticket + " .action").click();
-        page.soon().untilAsserted(() -> assertThat(page.text("#rush-news")).endsWith(" sold."));
+        page.click(ticket + " .action");
+        page.soon().untilAsserted(() -> assertThat(page.text("#rush-news"))
+                .as("news of the rush; the ticket says: %s", page.text(ticket))
+                .endsWith(" sold."));
         return api.latestRush();
     }
 

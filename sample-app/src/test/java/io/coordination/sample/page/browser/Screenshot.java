@@ -34,9 +34,9 @@ class Screenshot {
         new BoxOfficeApi(trio.http("box-b")).post("/api/seats/" + api.seatOfTheEvening(28) + "/purchase?buyer=ada");
         new BoxOfficeApi(trio.http("box-c")).post("/api/seats/" + api.seatOfTheEvening(29) + "/purchase?buyer=ada");
         api.post("/api/seats/" + api.seatOfTheEvening(20) + "/reservation?buyer=ada");
-        page.find("#seat-" + api.seatOfTheEvening(21)).click();
-        page.find("#trouble option[value=SLOW_PAYMENT]").click();
-        page.find("#buy").click();
+        page.click("#seat-" + api.seatOfTheEvening(21));
+        page.click("#trouble option[value=SLOW_PAYMENT]");
+        page.click("#buy");
         page.soon()
                 .untilAsserted(() ->
                         assertThat(page.count("#story [data-kind=UNDONE]")).isEqualTo(2));

@@ -66,9 +66,7 @@ const place = (node) => {
 function showWhatIsRare() {
   document.querySelector('.verdict .number').classList.add('none');
   document.querySelector('#history td:last-child').className = 'lost';
-  const problem = document.createElement('p');
-  problem.className = 'problem';
-  document.querySelector('.ticket .body').prepend(problem);
+  const problem = document.querySelector('.ticket .problem');
   const banner = document.getElementById('banner');
   banner.hidden = false;
   document.querySelector('.instance').dataset.state = 'gone';
