@@ -216,7 +216,8 @@ class TurnExecutorTests {
         AtomicInteger inside = new AtomicInteger();
         AtomicInteger most = new AtomicInteger();
         List<OperationHandle<?>> handles = new ArrayList<>();
-        for (int i = 0; i < 1000; i++) {
+        // The queue has room for all, however late the workers are
+        for (int i = 0; i < 900; i++) {
             handles.add(executor.submit(Operation.of("one", context -> {
                 most.accumulateAndGet(inside.incrementAndGet(), Math::max);
                 return inside.decrementAndGet();

@@ -13,6 +13,7 @@ final class StarterHints implements RuntimeHintsRegistrar {
             "net.javacrumbs.shedlock.core.LockProvider",
             "org.postgresql.PGConnection",
             "org.springframework.integration.support.locks.DistributedLock",
+            "org.springframework.jdbc.core.JdbcTemplate",
             "org.springframework.transaction.TransactionExecution",
             "reactor.core.publisher.Mono");
 

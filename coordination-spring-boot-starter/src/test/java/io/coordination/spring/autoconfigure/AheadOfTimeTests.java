@@ -114,10 +114,13 @@ class AheadOfTimeTests {
             for (Path file : files.toList()) {
                 lookUp.matcher(Files.readString(file)).results().forEach(found -> names.add(found.group(1)));
             }
+            // Without those for the beans of this application, which another one may not have
+            RuntimeHints own = new RuntimeHints();
+            new StarterHints().registerHints(own, getClass().getClassLoader());
             assertThat(names)
                     .isNotEmpty()
                     .allSatisfy(name -> assertThat(REFLECTION.onType(TypeReference.of(name)))
-                            .accepts(hints));
+                            .accepts(own));
         }
     }
 
