@@ -36,8 +36,9 @@
 
         <!-- Side by side, where tests use one thread each and share nothing that is slow to start -->
         <test.processes>1</test.processes>
-        <!-- Most code in tests runs only a few times: the optimizing compiler would take more time than it saves -->
-        <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+        <!-- Most code in tests runs only a few times: the optimizing compiler would take more time than it saves.
+             Heap and metaspace start large: to grow them, a full collection stops the JVM for longer than a short lease lasts. -->
+        <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -Xmn128m -XX:MetaspaceSize=512m</argLine>
 
         <maven.compiler.release>17</maven.compiler.release>
         <released>181ea63</released>

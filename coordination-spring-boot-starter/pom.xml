@@ -350,8 +350,6 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <!-- Some tests load all classes again -->
-                    <argLine>${argLine} -XX:MetaspaceSize=512m</argLine>
                     <!-- The longest tests, those of io.coordination.process, start early: both JVMs have work until the end -->
                     <runOrder>alphabetical</runOrder>
                 </configuration>
