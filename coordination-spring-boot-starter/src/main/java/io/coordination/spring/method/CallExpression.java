@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -92,6 +93,9 @@ record CallExpression(
     }
 
     private String textOf(@Nullable Object result) {
+        if (result != null && isUsualId(result)) {
+            return result.toString();
+        }
         Object value = ObjectUtils.unwrapOptional(result);
         if (value == null) {
             throw written.refused("is null");
@@ -108,5 +112,13 @@ record CallExpression(
             throw written.refused("is a " + type.getSimpleName() + ", which has no text of its own");
         }
         return text;
+    }
+
+    /** These are their own text. Finding that out by the general rules takes longer than the expression. */
+    private static boolean isUsualId(Object value) {
+        return value instanceof Long
+                || value instanceof Integer
+                || value instanceof UUID
+                || (value instanceof String text && !text.isBlank());
     }
 }
