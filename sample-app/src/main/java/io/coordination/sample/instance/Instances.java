@@ -17,7 +17,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  */
 @ConfigurationProperties("box-office")
 public record Instances(
-        @DefaultValue("") String self, @DefaultValue Map<String, URI> addresses, @DefaultValue("2s") Duration timeout) {
+        @DefaultValue("") String self,
+        @DefaultValue Map<String, URI> addresses,
+        @DefaultValue("2s") Duration timeout) {
 
     public Instances {
         addresses = Collections.unmodifiableMap(new TreeMap<>(addresses));

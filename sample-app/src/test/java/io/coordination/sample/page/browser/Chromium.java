@@ -49,7 +49,8 @@ final class Chromium implements AutoCloseable {
         try {
             Path profile = Files.createTempDirectory("chromium");
             var driver = new ChromeDriver(service, options(profile).setBinary(browser));
-            driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", "{" + PATIENCE + ANSWERS + "}"));
+            driver.executeCdpCommand(
+                    "Page.addScriptToEvaluateOnNewDocument", Map.of("source", "{" + PATIENCE + ANSWERS + "}"));
             return new Chromium(profile, driver);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

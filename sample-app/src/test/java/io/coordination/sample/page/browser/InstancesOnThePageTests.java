@@ -88,7 +88,9 @@ class InstancesOnThePageTests {
 
     @Test
     void whileVotesDoNotCountYetNothingThatNeedsALockCanBePressed(Page page) {
-        page.soon().untilAsserted(() -> assertThat(page.count(NEED_A_LOCK + "[aria-disabled=false]")).isEqualTo(3));
+        page.soon()
+                .untilAsserted(() -> assertThat(page.count(NEED_A_LOCK + "[aria-disabled=false]"))
+                        .isEqualTo(3));
 
         pretend(page, "all[0].ready = false; all[0].report.peers.state = 'recovering';");
 

@@ -66,11 +66,14 @@ class RushOnThePageTests {
     void aRefusalStaysOnItsTicketUntilTheNextRush(Page page) throws InterruptedException {
         locks.run(Resource.named("rush"), anotherRush -> {
             page.click("#with-lock .action");
-            page.soon().untilAsserted(() -> assertThat(page.text("#with-lock .problem")).isNotEmpty());
+            page.soon()
+                    .untilAsserted(
+                            () -> assertThat(page.text("#with-lock .problem")).isNotEmpty());
         });
         // A rush of somebody else makes the page draw the ticket anew
         api.post("/api/rush?locked=true&buyers=2&seats=3");
-        page.soon().untilAsserted(() -> assertThat(page.facts("#with-lock .facts")).containsEntry("seats sold", "3 of 3"));
+        page.soon()
+                .untilAsserted(() -> assertThat(page.facts("#with-lock .facts")).containsEntry("seats sold", "3 of 3"));
 
         assertThat(page.text("#with-lock .problem")).contains("\"rush\" was not acquired");
         page.expectRefusals("/api/rush?");
@@ -84,9 +87,10 @@ class RushOnThePageTests {
         page.enter("#buyers", "40");
         page.enter("#seats", "24");
         page.click(ticket + " .action");
-        page.soon().untilAsserted(() -> assertThat(page.text("#rush-news"))
-                .as("news of the rush; the ticket says: %s", page.text(ticket))
-                .endsWith(" sold."));
+        page.soon()
+                .untilAsserted(() -> assertThat(page.text("#rush-news"))
+                        .as("news of the rush; the ticket says: %s", page.text(ticket))
+                        .endsWith(" sold."));
         return api.latestRush();
     }
 
