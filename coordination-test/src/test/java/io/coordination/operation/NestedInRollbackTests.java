@@ -114,10 +114,10 @@ class NestedInRollbackTests {
         });
         caller.start();
         ops.awaitEntry();
-        while (caller.getState() == Thread.State.RUNNABLE) {
+        while (caller.isAlive() && caller.getState() != Thread.State.WAITING) {
             Thread.onSpinWait();
         }
-        assertThat(caller.getState()).isEqualTo(Thread.State.WAITING);
+        assertThat(caller.isAlive()).isTrue();
         OperationHandle<Boolean> next = ops.executor.submit(ops.logs("next"));
         assertThat(next.state()).isEqualTo(OperationState.QUEUED);
         stage.complete("done");

@@ -31,6 +31,7 @@ import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.TypeReference;
 import org.springframework.aot.hint.predicate.ReflectionHintsPredicates;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
+import org.springframework.beans.BeanUtils;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringApplication.AbandonedRunException;
 import org.springframework.boot.SpringApplicationRunListener;
@@ -74,9 +75,9 @@ class AheadOfTimeTests {
                         OperationProperties.class,
                         MessageProperties.class,
                         ElectionProperties.class))
-                .allSatisfy(
-                        record -> assertThat(REFLECTION.onConstructorInvocation(record.getDeclaredConstructors()[0]))
-                                .accepts(hints));
+                .allSatisfy(record -> assertThat(
+                                REFLECTION.onConstructorInvocation(BeanUtils.getResolvableConstructor(record)))
+                        .accepts(hints));
     }
 
     @Test
