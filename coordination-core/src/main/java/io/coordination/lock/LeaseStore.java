@@ -35,7 +35,7 @@ public interface LeaseStore {
     /** Ends the acquisition of this ticket, whether it holds the lease or waits for it. */
     void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply);
 
-    /** {@return the longest lease that it grants at a time} For a longer one, the manager renews it. */
+    /** {@return the longest lease that it grants at a time} The manager shortens a longer one to this. */
     default Duration longestLease() {
         return LockOptions.LONGEST;
     }

@@ -22,8 +22,11 @@ final class DefaultNames {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
-    /** @param target the object, which may be a bean under several names; null if it is not created yet */
-    private record User(String beanName, @Nullable Object target, String place) {
+    /**
+     * @param target the object, which may be a bean under several names; null if it is not created yet
+     * @param waits whether it runs later if its lock is busy
+     */
+    private record User(String beanName, @Nullable Object target, String place, boolean waits) {
 
         boolean isSameAs(User other) {
             return beanName.equals(other.beanName) || target != null && target == other.target;
@@ -40,11 +43,12 @@ final class DefaultNames {
 
     /** Adds a problem if one bean keeps the other from running, and warns if it only makes it wait. */
     void check(AnnotatedMethod read, Method method, String beanName, String place, List<String> problems) {
-        User user = new User(beanName, ProxyMethod.innermost(beans.getSingleton(beanName)), place);
         LockedMethod lock = read.lock();
+        Object target = ProxyMethod.innermost(beans.getSingleton(beanName));
+        User user = new User(beanName, target, place, lock != null && lock.waits());
         if (lock != null && merged(method, WithLock.class).name().isEmpty()) {
             User other = other(locks, lock.name(), user);
-            if (other != null && lock.waits()) {
+            if (other != null && other.waits() && user.waits()) {
                 log.warn("{}: {}", place, shared("lock", lock.name(), other, "one waits while the other runs"));
             } else if (other != null) {
                 problems.add(shared("lock", lock.name(), other, "one is left out while the other runs"));

@@ -30,6 +30,8 @@ class DefaultNamesTests {
                 List.of(Customers.class, Invoices.class),
                 List.of(TwoOfOneClass.class),
                 List.of(Billing.Once.class, Shipping.Once.class),
+                List.of(Billing.Waits.class, Skipping.Waits.class),
+                List.of(Skipping.Waits.class, Billing.Waits.class),
                 List.of(Billing.Payment.class, Shipping.Payment.class));
     }
 
@@ -155,6 +157,15 @@ class DefaultNamesTests {
         static class Waits {
 
             @WithLock
+            public void run() {}
+        }
+    }
+
+    static class Skipping {
+
+        static class Waits {
+
+            @SchedulerLock
             public void run() {}
         }
     }
