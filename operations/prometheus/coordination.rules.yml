@@ -98,7 +98,7 @@ groups:
           summary: 'An operation "{{ $labels.name }}" of {{ $labels.job }} failed, and what it had done was not undone'
           description: >-
             Nothing tries again. The log of the instance, and the history in the section "operations" of /actuator/coordination, have its id and
-            the failure. Undo it by hand.
+            the failure. Correct the cause, then repeat the rollback on /actuator/coordinationpage, or undo it by hand.
           runbook: docs/operating.md#coordinationrollbackfailed
 
   - name: coordination-messages
@@ -114,8 +114,8 @@ groups:
         annotations:
           summary: 'The subscriber "{{ $labels.subscriber }}" of {{ $labels.job }} could not handle a message, and went on without it'
           description: >-
-            "deadLetters" in the section "messages" of /actuator/coordination has the message and the failure. Do by hand what the subscriber
-            should have done, and repair it.
+            "deadLetters" in the section "messages" of /actuator/coordination has the message and the failure. Correct the cause, then give the
+            message again.
           runbook: docs/operating.md#coordinationmessagenothandled
 
       - alert: CoordinationMessagesSkipped

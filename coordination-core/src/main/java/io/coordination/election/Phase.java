@@ -1,6 +1,6 @@
 package io.coordination.election;
 
-/** The part of an instance in the leadership of one group. The table of changes is in {@code docs/election.md}. */
+/** The part of an instance in the leadership of one group. */
 public enum Phase {
     /** Another instance leads or will lead, or nothing has begun yet. */
     FOLLOWER,

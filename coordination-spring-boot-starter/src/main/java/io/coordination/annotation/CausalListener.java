@@ -56,7 +56,7 @@ public @interface CausalListener {
     /** {@return how often a message is given to the method if that fails, before it becomes a dead letter} */
     int attempts() default 5;
 
-    /** {@return how long one call may take before it is interrupted, and counts as failed} */
+    /** {@return how long one call may take before it is interrupted} It has failed if it then throws. */
     String timeout() default "30s";
 
     /**

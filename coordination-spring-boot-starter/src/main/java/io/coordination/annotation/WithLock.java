@@ -68,7 +68,7 @@ public @interface WithLock {
     /** {@return how long to wait for the lease; {@code 0s} tries once} {@code retryInterval} times {@code maxRetries} by default. */
     String waitAtMost() default "";
 
-    /** {@return the least pause between two attempts of one waiter} */
+    /** {@return the least pause between a waiter's attempts, unless a release wakes it} */
     String retryInterval() default "";
 
     /** {@return how many retry intervals to wait where {@code waitAtMost} is not given; -1 for not given} */

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.Status;
 
 /**
  * Down if no lock can be taken: without a majority of the instances, or while the database or Redis does not answer. Out of service while the vote of this instance
@@ -112,7 +113,7 @@ public final class CoordinationHealthIndicator extends AbstractHealthIndicator {
     private static void add(OperationsView operations, Health.Builder builder, List<String> problems) {
         OperationCounts counts = operations.counts();
         if (counts.blocked()) {
-            builder.outOfService();
+            outOfServiceUnlessDown(builder);
             problems.add(
                     "Operations wait, because bodies that have timed out still run and hold all turns. /actuator/coordination names them.");
         }
@@ -128,7 +129,7 @@ public final class CoordinationHealthIndicator extends AbstractHealthIndicator {
     private void add(PeerStatus peers, Health.Builder builder, List<String> problems) {
         PeerState state = peers.state();
         if (state == PeerState.RECOVERING) {
-            builder.outOfService();
+            outOfServiceUnlessDown(builder);
             problems.add(
                     "This instance has just started and does not vote yet, because it may have forgotten a vote. That ends by itself.");
         } else if (state == PeerState.SUPERSEDED) {
@@ -142,5 +143,11 @@ public final class CoordinationHealthIndicator extends AbstractHealthIndicator {
         builder.withDetail("state", Words.of(state))
                 .withDetail("votersUp", peers.votersUpInWords())
                 .withDetail("tokensRiseBy", peers.tokensRiseBy());
+    }
+
+    private static void outOfServiceUnlessDown(Health.Builder builder) {
+        if (!Status.DOWN.equals(builder.build().getStatus())) {
+            builder.outOfService();
+        }
     }
 }

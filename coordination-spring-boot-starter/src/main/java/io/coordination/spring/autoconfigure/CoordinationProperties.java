@@ -24,7 +24,7 @@ import org.springframework.validation.Validator;
 /**
  * The properties under {@code coordination}. Binding checks all of them at once; what is wrong stops the application.
  *
- * @param nodeId Unique name of this instance. Host name by default.
+ * @param nodeId Unique name of this instance. Host name by default, numbered for further copies.
  * @param store Store that grants leases: a majority of peers.members, a database, Redis, or this JVM. The members by default if there are any, else this JVM.
  * @param peers The other instances.
  * @param locks Locks.
@@ -137,7 +137,7 @@ public record CoordinationProperties(
      * @param members Addresses of all voters, by node id, such as ws://host:8090; the same on all instances.
      * @param role Whether this instance has a vote. A voter is a key of members. By default it is one if it is such a key.
      * @param workers Whether instances without a vote may take locks.
-     * @param cluster Only instances of the same cluster talk to each other. The name of the application by default.
+     * @param cluster Only instances of one cluster link. By default the application's name; for copies, its name in the store.
      * @param port Where this instance listens. By default the port of its own address in members, or any free one without members.
      * @param address Network interface on which this instance listens. All by default.
      * @param ssl Certificates for both directions.
@@ -237,7 +237,7 @@ public record CoordinationProperties(
      *
      * @param lease How long a lease outlives its holder's last successful renewal.
      * @param waitAtMost How long to wait for a lease; 0 tries once. Retry interval times maximum retries by default.
-     * @param retryInterval Least pause between two attempts of one waiter.
+     * @param retryInterval Least pause between a waiter's attempts, unless a release wakes it.
      * @param maxRetries Number of retry intervals to wait for a lease when no wait is given.
      * @param maximumHold How long a lease may be held: it ends then although its holder goes on.
      * @param onLost Whether a lost lease only fails the call at its end, or also interrupts the method.
@@ -280,7 +280,7 @@ public record CoordinationProperties(
      *
      * @param lease How long a lease outlives its holder's last successful renewal.
      * @param waitAtMost How long to wait for a lease; 0 tries once.
-     * @param retryInterval Least pause between two attempts of one waiter.
+     * @param retryInterval Least pause between a waiter's attempts, unless a release wakes it.
      * @param maxRetries Number of retry intervals to wait for a lease when no wait is given.
      * @param maximumHold How long a lease may be held: it ends then although its holder goes on.
      * @param onLost Whether a lost lease only fails the call at its end, or also interrupts the method.

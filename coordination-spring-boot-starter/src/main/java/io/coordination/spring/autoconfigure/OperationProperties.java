@@ -21,7 +21,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param agingInterval Waiting time that is worth one level of priority; 0 makes priorities strict.
  * @param rememberedIds Number of ended operations whose ids are remembered for dependencies.
  * @param rememberFor How long the ids of operations that are over are remembered.
- * @param stallThreshold After how long without any movement a stall is reported.
+ * @param stallThreshold Time after which queued operations that do not move are reported.
  * @param priority How urgent an operation is.
  * @param timeout How long the body of an operation may take from its turn, at most 365 days; it cannot be 0.
  * @param queueTimeout How long the turn of an operation may take to come; it cannot be 0. Without limit by default.

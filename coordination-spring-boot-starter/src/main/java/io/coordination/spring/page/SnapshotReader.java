@@ -133,7 +133,7 @@ record SnapshotReader(
                         .map(problem -> new Problem(
                                 "discovery " + node,
                                 node + " does not find the other instances.",
-                                problem,
+                                settings.hideData() ? "The log of " + node + " has the reason." : problem,
                                 Map.of(),
                                 null)));
     }

@@ -18,7 +18,7 @@ final class PropertiesPage {
         # Properties
 
         `<name>` is a name that you choose. With characters other than letters, digits, `-` and `_`, write it as `"[my.name]"`.
-            Durations are written as `5s` or `PT5S`, sizes as `16MB`.
+        Durations are written as `5s` or `PT5S`, sizes as `16MB`.
         """;
 
     private static final Map<String, String> HEADINGS = headings();

@@ -1,0 +1,87 @@
+package io.coordination.spring.actuate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
+
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.LockNotAcquiredException;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.operation.Operation;
+import io.coordination.operation.OperationHandle;
+import io.coordination.spring.page.CoordinationPageEndpoint;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.health.contributor.Status;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.test.annotation.DirtiesContext;
+import tools.jackson.databind.json.JsonMapper;
+
+/** What an operator sees while each statement of the store fails. */
+@Timeout(120)
+@DirtiesContext
+@SpringBootTest(
+        properties = {
+            "spring.datasource.url=jdbc:h2:mem:failing-store",
+            "coordination.store=jdbc",
+            "coordination.operations.cancel-grace=0",
+            "coordination.page.hide-data=true",
+            "spring.lifecycle.timeout-per-shutdown-phase=1s",
+            "management.endpoints.web.exposure.include=coordinationpage,health"
+        })
+class FailingStoreTests {
+
+    private static final LockOptions ONCE = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
+
+    @BeforeEach
+    void dropTheTables(@Autowired JdbcTemplate jdbc, @Autowired DistributedLockManager locks) {
+        jdbc.execute("drop all objects");
+        assertThatExceptionOfType(LockNotAcquiredException.class)
+                .isThrownBy(() -> locks.acquire(Resource.named("any"), ONCE));
+    }
+
+    @Test
+    void healthIsDownAlsoWhileOperationsAreBlocked(
+            @Autowired AtomicOperationExecutor operations, @Autowired CoordinationHealthIndicator health) {
+        CompletableFuture<String> entered = new CompletableFuture<>();
+        CompletableFuture<String> go = new CompletableFuture<>();
+        OperationHandle<String> stuck = operations.submit(Operation.of("stuck", context -> {
+            entered.complete("entered");
+            return go.join();
+        }));
+        try {
+            entered.join();
+            stuck.cancel("takes too long");
+            operations.submit(Operation.of("next", context -> "done"));
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> operations.counts().blocked());
+
+            assertThat(health.health().getStatus()).isEqualTo(Status.DOWN);
+        } finally {
+            go.complete("done");
+        }
+    }
+
+    @Test
+    void aPageThatHidesDataShowsNoMessageOfTheDatabase(@Autowired CoordinationPageEndpoint page) {
+        String overview = await().atMost(Duration.ofMinutes(1))
+                .until(
+                        () -> JsonMapper.shared().writeValueAsString(page.overview(null)),
+                        json -> json.contains("does not find the other instances"));
+
+        assertThat(overview).contains("did not answer the last call").doesNotContain("bad SQL grammar");
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class Application {}
+}
