@@ -114,7 +114,7 @@ record CallExpression(
         return text;
     }
 
-    /** These are their own text. Finding that out by the general rules takes longer than the expression. */
+    /** The most common keys. They are their own text, and skip the slower general rules. */
     private static boolean isUsualId(Object value) {
         return value instanceof Long
                 || value instanceof Integer
