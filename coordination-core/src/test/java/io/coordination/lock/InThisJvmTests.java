@@ -173,21 +173,20 @@ class InThisJvmTests {
     @Test
     @SuppressWarnings("try") // the handle is closed early on purpose
     void aThreadLearnsOfTheLossOfAnyLeaseInWhoseFrameItRuns() throws Exception {
-        LockOptions brief =
-                LockOptions.defaults().withLease(Duration.ofMillis(50)).withRenew(false);
         locks.ensureHeld();
-        try (Lease outer = locks.acquire(SEAT, brief);
-                LeaseFrame outerFrame = outer.enter()) {
-            assertThat(outerFrame).isNotNull();
+        try (Lease outer = locks.acquire(SEAT)) {
+            LeaseFrame outerFrame = outer.enter();
             locks.run(Resource.named("inner"), inner -> {
-                awaitLoss(outer);
+                locks.ensureHeld();
+                locks.revoke(SEAT);
                 inner.ensureHeld();
-                assertThatExceptionOfType(LeaseLostException.class).isThrownBy(locks::ensureHeld);
+                assertThatExceptionOfType(LeaseLostException.class)
+                        .isThrownBy(locks::ensureHeld)
+                        .satisfies(lost -> assertThat(lost.loss().resource()).isEqualTo(SEAT));
                 outer.close();
                 locks.ensureHeld();
             });
-        } catch (LeaseLostException expected) {
-            assertThat(expected.loss().resource()).isEqualTo(SEAT);
+            assertThatExceptionOfType(LeaseLostException.class).isThrownBy(outerFrame::close);
         }
     }
 
@@ -328,12 +327,10 @@ class InThisJvmTests {
 
     @Test
     void aLostLeaseFailsTheCallButNeverHidesItsOwnException() {
-        LockOptions brief =
-                LockOptions.defaults().withLease(Duration.ofMillis(50)).withRenew(false);
         assertThatExceptionOfType(LeaseLostException.class)
-                .isThrownBy(() -> locks.run(SEAT, brief, InThisJvmTests::awaitLoss));
-        assertThatThrownBy(() -> locks.run(SEAT, brief, lease -> {
-                    awaitLoss(lease);
+                .isThrownBy(() -> locks.run(SEAT, lease -> locks.revoke(SEAT)));
+        assertThatThrownBy(() -> locks.run(SEAT, lease -> {
+                    locks.revoke(SEAT);
                     throw new IllegalStateException("own");
                 }))
                 .hasMessage("own")
@@ -417,9 +414,10 @@ class InThisJvmTests {
                     }
                 })
                 .build()) {
-            Lease held = manager.acquire(SEAT, LockOptions.defaults().withMaximumHold(Duration.ofMillis(50)));
+            Lease held = manager.acquire(SEAT);
             held.onLost(loss -> {});
             CompletableFuture<Lease> waiting = manager.acquireAsync(SEAT, LockOptions.defaults());
+            manager.revoke(SEAT);
             assertThatThrownBy(waiting::get).hasCauseInstanceOf(java.util.concurrent.RejectedExecutionException.class);
             assertThat(held.state()).isEqualTo(LeaseState.LOST);
             try (Lease next = manager.acquire(SEAT)) {
@@ -492,7 +490,7 @@ class InThisJvmTests {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Resource.of("seat", "x".repeat(509)))
                 .withMessageContaining("512");
-        assertThat(Resource.of("seat", "x".repeat(508))).isNotNull();
+        assertThat(Resource.of("seat", "x".repeat(508)).key()).hasSize(508);
     }
 
     @Test

@@ -43,11 +43,17 @@ class LockOptionsTests {
 
     @Test
     void theEndsOfTheRangesAreAllowed() {
-        assertThat(DEFAULTS.withLease(Duration.ofMillis(1)).withMaximumHold(LockOptions.LONGEST))
-                .isNotNull();
-        assertThat(DEFAULTS.withLease(LockOptions.LONGEST).withRetryInterval(LockOptions.LONGEST))
-                .isNotNull();
-        assertThat(DEFAULTS.withWaitAtMost(Duration.ZERO).withMaxRetries(0)).isNotNull();
+        Duration shortest = Duration.ofMillis(1);
+        Duration longest = LockOptions.LONGEST;
+        assertThat(DEFAULTS.withLease(shortest).withMaximumHold(longest))
+                .extracting(LockOptions::lease, LockOptions::maximumHold)
+                .containsExactly(shortest, longest);
+        assertThat(DEFAULTS.withLease(longest).withRetryInterval(longest))
+                .extracting(LockOptions::lease, LockOptions::retryInterval)
+                .containsExactly(longest, longest);
+        assertThat(DEFAULTS.withWaitAtMost(Duration.ZERO).withMaxRetries(0))
+                .extracting(LockOptions::waitAtMost, LockOptions::maxRetries)
+                .containsExactly(Duration.ZERO, 0);
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.operation.OperationRejectedException.Reason;
+import io.coordination.time.Moment;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -92,28 +94,38 @@ class TurnExecutorTests {
 
     @Test
     void aTimeOutIsToldAtOnceAndUndoneAfterTheBodyHasLeft() throws Exception {
-        CountDownLatch leave = new CountDownLatch(1);
-        AtomicBoolean inside = new AtomicBoolean();
-        OperationHandle<Void> handle = executor.submit(Operation.<Void>of("slow", context -> {
-                    inside.set(true);
-                    awaitUninterruptibly(leave);
-                    inside.set(false);
-                    return null;
-                })
-                .withTimeout(Duration.ofSeconds(1))
-                .withRollback(context -> log.add("inside " + inside.get() + " " + context.body())));
-        assertThatThrownBy(handle::await)
-                .isInstanceOf(OperationTimeoutException.class)
-                .hasMessageContaining("slow");
-        assertThat(inside).isTrue();
-        assertThat(handle.settled()).isNotDone();
-        OperationHandle<String> next = executor.submit(Operation.of("next", context -> "next"));
-        assertThat(next.state()).isEqualTo(OperationState.QUEUED);
-        leave.countDown();
-        OperationReport report = handle.settled().get(10, TimeUnit.SECONDS);
-        assertThat(report.late()).isTrue();
-        assertThat(log).containsExactly("inside false SUCCEEDED");
-        assertThat(next.await()).isEqualTo("next");
+        // The clock stands still until the body has begun
+        AtomicLong micros = new AtomicLong();
+        try (AtomicOperationExecutor timed = new OperationExecutorBuilder()
+                .timeSource(() -> new Moment(1_000 * micros.get(), micros.get()))
+                .build()) {
+            CountDownLatch begun = new CountDownLatch(1);
+            CountDownLatch leave = new CountDownLatch(1);
+            AtomicBoolean inside = new AtomicBoolean();
+            OperationHandle<Void> handle = timed.submit(Operation.<Void>of("slow", context -> {
+                        inside.set(true);
+                        begun.countDown();
+                        awaitUninterruptibly(leave);
+                        inside.set(false);
+                        return null;
+                    })
+                    .withTimeout(Duration.ofMillis(10))
+                    .withRollback(context -> log.add("inside " + inside.get() + " " + context.body())));
+            begun.await();
+            micros.set(10_000);
+            assertThatThrownBy(handle::await)
+                    .isInstanceOf(OperationTimeoutException.class)
+                    .hasMessageContaining("slow");
+            assertThat(inside).isTrue();
+            assertThat(handle.settled()).isNotDone();
+            OperationHandle<String> next = timed.submit(Operation.of("next", context -> "next"));
+            assertThat(next.state()).isEqualTo(OperationState.QUEUED);
+            leave.countDown();
+            OperationReport report = handle.settled().get(10, TimeUnit.SECONDS);
+            assertThat(report.late()).isTrue();
+            assertThat(log).containsExactly("inside false SUCCEEDED");
+            assertThat(next.await()).isEqualTo("next");
+        }
     }
 
     private static void awaitUninterruptibly(CountDownLatch latch) {

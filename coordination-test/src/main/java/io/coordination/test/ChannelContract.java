@@ -169,13 +169,14 @@ public abstract class ChannelContract {
         untilUp(b, a);
 
         b.channel.close();
-        network.await("b is gone", () -> a.member("b").state() == MemberState.GONE);
+        network.await("b is gone", () -> a.member("b").state() == MemberState.GONE && a.changes.size() >= 2);
         // By now it may have been dialed in vain
         assertThat(a.changes)
                 .anySatisfy(change -> assertThat(change.now().problem()).contains("b/1"));
 
         ContractNode successor = start("b", 2);
         untilUp(a, successor);
+        network.await("a has heard of it", () -> a.changes.size() >= 3);
         assertThat(a.changes.stream()
                         .filter(change -> change.now().node().equals("b"))
                         .map(change -> change.now().state() + " " + change.now().process()))
@@ -190,12 +191,11 @@ public abstract class ChannelContract {
 
         network.await(
                 "refusals",
-                () -> stranger.channel.counts().dialFailures()
-                                        + a.channel.counts().refused(Cause.SECRET)
-                                >= 1
+                () -> a.channel.counts().refused(Cause.SECRET) >= 1
                         && strangeWorker.channel.counts().refused(Cause.SECRET) >= 1);
         assertThat(a.member("b").state()).isEqualTo(MemberState.GONE);
-        assertThat(stranger.heard).isEmpty();
+        assertThat(a.channel.counts().opened()).isZero();
+        assertThat(stranger.member("a").state()).isEqualTo(MemberState.GONE);
         network.await(
                 "the reason",
                 () -> String.valueOf(strangeWorker.member("a").problem()).contains("secret"));
@@ -215,16 +215,7 @@ public abstract class ChannelContract {
     @Test
     void whoseClockIsFarOffIsRefusedInWords() {
         ContractNode a = start("a");
-        TimeSource ahead = () -> {
-            Moment now = network.time().now();
-            return new Moment(now.nanos(), now.micros() + Duration.ofSeconds(30).toNanos() / 1_000);
-        };
-        ContractNode b = track(new ContractNode(
-                new ProcessId("b", 1),
-                builder(new PeerChannelBuilder(
-                                new ProcessId("b", 1), network.transport("b"), ahead, network.scheduler()))
-                        .build()));
-        b.channel.start();
+        node("b", 1, ahead(Duration.ofSeconds(30)), builder -> {});
 
         network.await(
                 "the reason", () -> String.valueOf(a.member("b").problem()).contains("clock"));
@@ -303,14 +294,18 @@ public abstract class ChannelContract {
 
     @Test
     void pingsTellHowLongARoundTripTakesAndHowFarClocksAreApart() {
-        ContractNode a = start("a");
-        ContractNode b = start("b");
+        Duration apart = Duration.ofMinutes(1);
+        Consumer<PeerChannelBuilder> tolerant = builder -> builder.maxClockDifference(apart.multipliedBy(2));
+        ContractNode a = node("a", 1, tolerant);
+        ContractNode b = node("b", 1, ahead(apart), tolerant);
         untilUp(b, a);
 
         for (ContractNode node : List.of(a, b)) {
             String other = node == a ? "b" : "a";
             network.await("a pong", () -> node.member(other).roundTrip() != null);
-            assertThat(node.member(other).clockDifference()).isBetween(Duration.ofSeconds(-1), Duration.ofSeconds(1));
+            // The estimate may be off by half of the round trip
+            assertThat(node.member(other).clockDifference())
+                    .isCloseTo(node == a ? apart : apart.negated(), Duration.ofSeconds(5));
             assertThat(node.member(other).sameGroup()).isTrue();
         }
     }
@@ -337,13 +332,24 @@ public abstract class ChannelContract {
     }
 
     private ContractNode node(String id, long incarnation, Consumer<PeerChannelBuilder> settings) {
+        return node(id, incarnation, network.time(), settings);
+    }
+
+    private ContractNode node(String id, long incarnation, TimeSource time, Consumer<PeerChannelBuilder> settings) {
         ProcessId process = new ProcessId(id, incarnation);
         PeerChannelBuilder builder =
-                builder(new PeerChannelBuilder(process, network.transport(id), network.time(), network.scheduler()));
+                builder(new PeerChannelBuilder(process, network.transport(id), time, network.scheduler()));
         settings.accept(builder);
         ContractNode node = track(new ContractNode(process, builder.build()));
         node.channel.start();
         return node;
+    }
+
+    private TimeSource ahead(Duration by) {
+        return () -> {
+            Moment now = network.time().now();
+            return new Moment(now.nanos(), now.micros() + by.toNanos() / 1_000);
+        };
     }
 
     private ContractNode track(ContractNode node) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.EndedLease;
+import io.coordination.lock.FencingToken;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseLoss;
 import io.coordination.lock.LeaseLostException;
@@ -68,14 +69,13 @@ public abstract class LockManagerContract {
     @Test
     void instancesExcludeEachOtherAndTokensRise() throws InterruptedException {
         Lease first = here.acquire(SEAT, ONCE);
+        FencingToken own = first.token();
         assertThat(there.tryAcquire(SEAT, ONCE)).isEmpty();
         first.close();
         under.pass(under.slack());
         Lease second = there.acquire(SEAT, ONCE);
         assertThat(second.token()).isGreaterThan(first.token());
-        assertThat(first.token().value())
-                .as("a stale holder sees its own token")
-                .isNotEqualTo(second.token().value());
+        assertThat(first.token()).as("a stale holder sees its own token").isEqualTo(own);
     }
 
     @Test
@@ -270,8 +270,7 @@ public abstract class LockManagerContract {
             int before = faulty.acquisitions();
             CompletableFuture<Lease> waiting = here.acquireAsync(SEAT, OPTIONS.withWaitAtMost(Duration.ofSeconds(2)));
             under.pass(Duration.ofMillis(2_500).plus(under.slack()));
-            assertThat(refusalOf(waiting).reason())
-                    .isIn(LockNotAcquiredException.Reason.STORE_UNAVAILABLE, LockNotAcquiredException.Reason.BUSY);
+            assertThat(refusalOf(waiting).reason()).isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE);
             assertThat(faulty.acquisitions() - before).isBetween(1, 25);
         }
     }

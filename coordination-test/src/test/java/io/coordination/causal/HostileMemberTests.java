@@ -2,6 +2,9 @@ package io.coordination.causal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.coordination.ProcessId;
 import io.coordination.causal.Instances.Instance;
 import io.coordination.causal.SyncMessage.CutPart;
@@ -24,6 +27,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /**
  * A member that says anything at all, in the right form: the others fail nowhere and stay in their bounds. What is handled is another
@@ -37,8 +41,18 @@ class HostileMemberTests {
 
     @Test
     void theOthersFailNowhereAndStayInTheirBounds() throws MalformedMessageException {
-        for (int seed = 0; seed < TALKS; seed++) {
-            talk(seed);
+        // An effect or an observer that fails is logged, and not thrown
+        ListAppender<ILoggingEvent> failures = new ListAppender<>();
+        failures.start();
+        Logger runtime = (Logger) LoggerFactory.getLogger("io.coordination.runtime");
+        runtime.addAppender(failures);
+        try {
+            for (int seed = 0; seed < TALKS; seed++) {
+                talk(seed);
+                assertThat(failures.list).as("failures, seed " + seed).isEmpty();
+            }
+        } finally {
+            runtime.detachAppender(failures);
         }
     }
 

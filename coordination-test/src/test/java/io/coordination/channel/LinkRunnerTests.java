@@ -56,7 +56,7 @@ class LinkRunnerTests {
         }
     }
 
-    private static final class Ignoring implements Link.Listener {
+    static final class Ignoring implements Link.Listener {
 
         @Override
         public void admit(ProcessId process) {}

@@ -2,23 +2,52 @@ package io.coordination.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coordination.ProcessId;
 import io.coordination.channel.Frame.Ping;
 import io.coordination.channel.Frame.Pong;
+import io.coordination.time.Moment;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class OutgoingTests {
 
-    private final Outgoing out = new Outgoing();
+    private static final Moment START = new Moment(0, 0);
 
     /** Whoever pings and does not read makes nothing grow. */
     @Test
     void ofPingsAndPongsOnlyTheLatestWaits() {
-        for (int i = 1; i <= 100_000; i++) {
-            out.pong = new Pong(i, i);
-            out.ping = new Ping(-i);
+        Link dialer = link("a", "b");
+        Link acceptor = link("b", "");
+        for (int i = 0; i < 2; i++) {
+            acceptor.received(dialer.next(), START);
+            dialer.received(acceptor.next(), START);
         }
 
-        assertThat(out.next()).containsExactly(new Pong(100_000, 100_000), new Ping(-100_000));
-        assertThat(out.next()).isEmpty();
+        Moment now = START;
+        for (int i = 1; i <= 100; i++) {
+            now = new Moment(i * LinkLimits.PING_INTERVAL.toNanos(), i);
+            acceptor.received(List.of(new Ping(i)), now);
+            acceptor.tick(now);
+        }
+
+        assertThat(acceptor.next()).containsExactly(new Pong(100, 100), new Ping(now.nanos()));
+        assertThat(acceptor.next()).isEmpty();
+    }
+
+    private static Link link(String self, String dialed) {
+        LinkIdentity identity = new LinkIdentity(
+                new ProcessId(self, 1),
+                "tests",
+                "group",
+                null,
+                List.of(1),
+                Duration.ofSeconds(1),
+                () -> self,
+                null,
+                null);
+        Link link = new Link(dialed, identity, new LinkRunnerTests.Ignoring(), START);
+        link.opened(true, START);
+        return link;
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.coordination.ProcessId;
+import io.coordination.causal.DeadLetter;
 import io.coordination.causal.Instances;
 import io.coordination.causal.Instances.Instance;
 import io.coordination.causal.PublishOptions;
@@ -21,10 +22,13 @@ class ConnectionsTests {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     private final Instances all = new Instances();
-    private final StateManagers managers =
-            StateManagers.builder().timeSource(all.time).scheduler(all.time).build();
+    private final StateManagers managers = StateManagers.builder()
+            .timeSource(all.time)
+            .scheduler(all.time)
+            .workers(Runnable::run)
+            .build();
 
-    private record Member(Instance instance, ConnectionStateSynchronizer connections) {
+    private record Member(Instance instance, ConnectionStateSynchronizer connections, List<DeadLetter> deadLetters) {
 
         List<String> sees() {
             return connections.connections().stream()
@@ -35,7 +39,8 @@ class ConnectionsTests {
     }
 
     private Member start(String node) {
-        Instance instance = all.create(node, builder -> builder);
+        List<DeadLetter> deadLetters = new ArrayList<>();
+        Instance instance = all.create(node, builder -> builder.deadLetters(deadLetters::add));
         ConnectionStateSynchronizer connections = new ConnectionsBuilder(instance.self, instance.synchronizer, managers)
                 .channel(instance.end)
                 .timeSource(all.time)
@@ -45,7 +50,7 @@ class ConnectionsTests {
         connections.start();
         instance.start();
         all.pass(SECOND.multipliedBy(3));
-        return new Member(instance, connections);
+        return new Member(instance, connections, deadLetters);
     }
 
     @Test
@@ -107,6 +112,12 @@ class ConnectionsTests {
         all.pass(Duration.ofMinutes(1));
 
         assertThat(two.sees()).contains("one bank CLOSED", "one instances CLOSED");
+        assertThat(two.deadLetters).singleElement().satisfies(letter -> {
+            assertThat(letter.topic()).isEqualTo(PublishedConnections.TOPIC);
+            assertThat(letter.id().sender()).isEqualTo(one.instance.self);
+            assertThat(letter.payload().bytes()).asString().isEqualTo("nonsense");
+            assertThat(letter.cause()).isInstanceOf(IllegalArgumentException.class);
+        });
     }
 
     @Test

@@ -72,16 +72,21 @@ class CoordinatorTests {
     void leadershipIsGivenUpWhenItsWorkHasEnded() throws Exception {
         Leadership leadership = lead();
         CompletableFuture<String> inside = new CompletableFuture<>();
+        CountDownLatch interrupted = new CountDownLatch(1);
         CompletableFuture<String> ended = new CompletableFuture<>();
         threads.execute(() -> {
             try {
                 ended.complete(coordinator.callAsLeader(GROUP, now -> {
                     inside.complete("inside");
-                    new CountDownLatch(1).await();
+                    try {
+                        new CountDownLatch(1).await();
+                    } finally {
+                        interrupted.countDown();
+                        awaitLeave();
+                    }
                     return "never";
                 }));
             } catch (InterruptedException stopped) {
-                awaitLeave();
                 ended.complete("stopped");
             }
         });
@@ -90,8 +95,12 @@ class CoordinatorTests {
         CompletableFuture<?> down = coordinator.stepDown(GROUP).toCompletableFuture();
 
         assertThat(leadership.isHeld()).isFalse();
+        interrupted.await();
+        assertThat(down).isNotDone();
+        assertThat(leadership.lease().remaining()).isPositive();
         leave.countDown();
         down.get();
+        assertThat(leadership.lease().remaining()).isZero();
         assertThat(ended.get()).isEqualTo("stopped");
         assertThat(log).isEmpty();
         assertThat(coordinator.status(GROUP).leader()).isNull();

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -125,10 +126,16 @@ class CrowdedQueueTests {
                 .whenFull(WhenFull.WAIT)
                 .offerTimeout(Duration.ofMinutes(1)));
         executor.submit(named("queued"));
-        CompletableFuture<OperationHandle<Boolean>> waiting =
-                CompletableFuture.supplyAsync(() -> executor.submit(named("waited")));
+        FutureTask<OperationHandle<Boolean>> waiting = new FutureTask<>(() -> executor.submit(named("waited")));
+        Thread submitter = new Thread(waiting);
+        submitter.start();
+        while (submitter.isAlive() && submitter.getState() != Thread.State.TIMED_WAITING) {
+            Thread.onSpinWait();
+        }
+        assertThat(waiting).isNotDone();
         go.countDown();
         assertThat(waiting.get(30, TimeUnit.SECONDS).await()).isTrue();
+        assertThat(log).containsExactly("queued", "waited");
     }
 
     @Test

@@ -67,7 +67,7 @@ class LentTurnsTests {
         OperationHandle<?> outer = executor.submit(Operation.of("outer", context -> {
             OperationHandle<String> async = submitAsync();
             try {
-                async.result().get(100, TimeUnit.MILLISECONDS);
+                async.result().get(10, TimeUnit.SECONDS);
             } catch (TimeoutException late) {
                 log.add("gave up");
             }
@@ -76,12 +76,12 @@ class LentTurnsTests {
         }));
         OperationHandle<?> next = executor.submit(Operation.of("next", context -> log.add("next")));
         started.await();
-        time.advance(Duration.ofSeconds(1));
+        time.advance(Duration.ofSeconds(11));
         assertNobodyElseComes(outer);
         stage.complete("done");
         outer.settled().get();
         next.settled().get();
-        assertThat(log).startsWith("async is done");
+        assertThat(log).containsExactly("async is done", "nested", "next");
     }
 
     @Test

@@ -257,6 +257,6 @@ class ObserversTests {
         assertThat(told).containsExactly("started occupies MEDIUM PT0S");
         queued.cancel("not wanted");
         ops.time.advance(Duration.ofMinutes(10));
-        assertThat(told).doesNotContain("stalled PT1M 1");
+        assertThat(told).containsExactly("started occupies MEDIUM PT0S", "settled queued CANCELLED");
     }
 }

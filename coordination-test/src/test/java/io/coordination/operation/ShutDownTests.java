@@ -186,6 +186,9 @@ class ShutDownTests {
 
     @Test
     void whoClosesFromWithinAnOperationIsNotWaitedFor() throws Exception {
+        // A close that waited for its own caller would take the whole grace
+        ops = new OperationsUnderTest(new OperationExecutorBuilder()
+                .defaultOptions(OperationOptions.defaults().withCancelGrace(Duration.ofMinutes(1))));
         AtomicReference<OperationHandle<String>> self = new AtomicReference<>();
         String left = ops.executor
                 .submit(Operation.of("closes", context -> {

@@ -300,9 +300,7 @@ class StubbornBodiesTests {
                     @Override
                     public void stalled(Duration since, List<OperationStatus> running) {
                         stalls.add(since);
-                        assertThat(running)
-                                .singleElement()
-                                .satisfies(status -> assertThat(status.name()).isEqualTo("long"));
+                        running.forEach(status -> log.add(status.name()));
                     }
                 }));
         CountDownLatch inside = new CountDownLatch(1);
@@ -311,6 +309,7 @@ class StubbornBodiesTests {
         executor.submit(Operation.of("queued", context -> "ran"));
         time.advance(Duration.ofSeconds(60));
         assertThat(stalls).containsExactly(Duration.ofSeconds(10));
+        assertThat(log).containsExactly("long");
     }
 
     @Test

@@ -58,7 +58,7 @@ class VoterTests {
         assertThat(a.frees("owner")).as("kept for the one that is behind").isEmpty();
         a.asks("earlier", SEAT, 1, 4, false);
         a.pass(10);
-        assertThat(a.asks("behind", SEAT, 2, 6, false)).hasOnlyElementsOfType(Queued.class);
+        assertThat(a.asks("behind", SEAT, 2, 6, false)).hasExactlyElementsOfTypes(Queued.class);
         assertThat(a.asks("earlier", SEAT, 1, 6, false)).hasAtLeastOneElementOfType(Grant.class);
     }
 
@@ -90,15 +90,15 @@ class VoterTests {
         Mutant.of(Voter.class, "young.size() + old.size()", "$0 + MOST_RESOURCES - 1")
                 .run(() -> {
                     OneVoter full = new OneVoter();
-                    assertThat(full.asks("one", SEAT, 1, 1, false)).hasOnlyElementsOfType(Grant.class);
+                    assertThat(full.asks("one", SEAT, 1, 1, false)).hasExactlyElementsOfTypes(Grant.class);
                     Resource another = Resource.named("another");
-                    assertThat(full.asks("one", another, 2, 2, false)).hasOnlyElementsOfType(Refused.class);
+                    assertThat(full.asks("one", another, 2, 2, false)).hasExactlyElementsOfTypes(Refused.class);
                     full.frees("one", another, "two");
                     assertThat(full.voter.record(another)).isNull();
                     full.pass(1);
                     return assertThat(full.asks("one", SEAT, 1, 1, true))
                             .as("what is known goes on")
-                            .hasOnlyElementsOfType(Grant.class);
+                            .hasExactlyElementsOfTypes(Grant.class);
                 });
     }
 
@@ -108,7 +108,7 @@ class VoterTests {
         String owner = "界".repeat(ProcessId.LONGEST_NODE_ID);
         for (int i = 0; i < 100; i++) {
             Resource resource = Resource.of("%03d".formatted(i), "界".repeat(Resource.LONGEST - 3));
-            assertThat(a.asks(owner, resource, i, i + 1, false)).hasOnlyElementsOfType(Grant.class);
+            assertThat(a.asks(owner, resource, i, i + 1, false)).hasExactlyElementsOfTypes(Grant.class);
             granted.add(resource);
         }
         ProcessId self = new ProcessId("a", 1);

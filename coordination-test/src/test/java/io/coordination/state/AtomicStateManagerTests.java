@@ -140,10 +140,10 @@ class AtomicStateManagerTests {
     @Test
     void whatIsAskedForWithinComesAfterAndEndsIfItGoesInACircle() throws Exception {
         AtomicStateManager<String, String> machine = start(go -> go);
+        List<TransitionStatus> within = new ArrayList<>();
         Object unused = machine.watch((before, now) -> {
             try {
-                assertThat(machine.fire(now.equals("b") ? "back" : "go").status())
-                        .isEqualTo(TransitionStatus.DEFERRED);
+                within.add(machine.fire(now.equals("b") ? "back" : "go").status());
             } catch (InterruptedException e) {
                 throw new AssertionError(e);
             }
@@ -151,6 +151,7 @@ class AtomicStateManagerTests {
 
         assertThat(machine.fire("go").status()).isEqualTo(TransitionStatus.COMMITTED);
 
+        assertThat(within).hasSize(101).containsOnly(TransitionStatus.DEFERRED);
         assertThat(machine.version()).isEqualTo(101);
         assertThat(log).last().asString().contains("100 transitions have followed from one request");
         assertThat(machine.history())
@@ -223,7 +224,7 @@ class AtomicStateManagerTests {
             others.add(machine.fireAsync("back"));
         }
 
-        while (others.stream().filter(CompletableFuture::isDone).count() < 3) {
+        while (others.stream().filter(CompletableFuture::isDone).count() < 4) {
             Thread.onSpinWait();
         }
         leave.countDown();
@@ -232,7 +233,8 @@ class AtomicStateManagerTests {
         assertThat(others)
                 .extracting(CompletableFuture::get)
                 .extracting(TransitionResult::status)
-                .contains(TransitionStatus.REJECTED, TransitionStatus.COMMITTED);
+                .containsOnly(TransitionStatus.REJECTED, TransitionStatus.COMMITTED)
+                .containsOnlyOnce(TransitionStatus.COMMITTED);
     }
 
     @Test

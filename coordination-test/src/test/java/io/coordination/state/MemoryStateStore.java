@@ -103,6 +103,11 @@ public final class MemoryStateStore implements SharedStateStore {
         rows.clear();
     }
 
+    /** Lets time pass for the pending changes that are stored. */
+    synchronized void pass(Duration duration) {
+        rows.replaceAll((key, row) -> new Row(row.state(), row.writtenAt() - duration.toNanos()));
+    }
+
     private void requireThere() {
         if (isAway) {
             throw new IllegalStateException("the store is away");

@@ -152,7 +152,15 @@ class SharedStatesTests {
         transaction.forEach(end -> end.accept(false));
 
         assertThat(log).isEmpty();
+
+        List<Consumer<Boolean>> committed = new ArrayList<>();
+        store.transaction = committed;
         assertThat(order.fire("expire").status()).isEqualTo(TransitionStatus.COMMITTED);
+        assertThat(log).isEmpty();
+
+        store.transaction = null;
+        committed.forEach(end -> end.accept(true));
+
         assertThat(log).containsExactly("reserved > expired");
     }
 
@@ -212,12 +220,17 @@ class SharedStatesTests {
             assertThat(late.fire("pay").status()).isEqualTo(TransitionStatus.FENCED);
             assertThat(log).containsExactly("charge", "refund");
 
+            // Stands for a holder that has not noticed its loss: its lease is held, and its token is older
+            Lease unaware = locks.acquire(Resource.named("earlier"));
+            AtomicStateManager<String, String> followed = here.of(order(this::charges), "17", unaware);
             try (Lease lease = locks.acquire(Resource.of("order", "17"))) {
                 assertThat(there.of(order(way -> way), "17", lease).fire("pay").isDone())
                         .isTrue();
                 assertThat(store.load("order", "17").token())
                         .isEqualTo(lease.token().value());
             }
+            assertThat(followed.fire("pay").status()).isEqualTo(TransitionStatus.FENCED);
+            assertThat(log).containsExactly("charge", "refund", "charge", "refund");
         }
     }
 
@@ -233,19 +246,19 @@ class SharedStatesTests {
                             wakes.await();
                         },
                         context -> log.add("refund"))
-                .recover(
-                        Duration.ofMillis(50), context -> log.add("refund of " + context.key() + " for one who died")));
+                .recover(Duration.ofHours(1), context -> log.add("refund of " + context.key() + " for one who died")));
         CompletableFuture<TransitionResult<String>> pays = here.of(order, "17").fireAsync("pay");
         inside.await();
 
         AtomicStateManager<String, String> next = there.of(order, "17");
-        TransitionResult<String> expired = next.fire("expire");
-        while (!expired.isDone()) {
-            assertThat(expired.status()).isEqualTo(TransitionStatus.CONFLICT);
-            assertThat(expired.cause()).hasMessageContaining("about to change order 17 to paid");
-            expired = next.fire("expire");
-        }
+        TransitionResult<String> early = next.fire("expire");
+        assertThat(early.status()).isEqualTo(TransitionStatus.CONFLICT);
+        assertThat(early.cause()).hasMessageContaining("about to change order 17 to paid");
+        assertThat(log).containsExactly("charge");
 
+        store.pass(Duration.ofHours(1));
+
+        assertThat(next.fire("expire").status()).isEqualTo(TransitionStatus.COMMITTED);
         assertThat(log).containsExactly("charge", "refund of 17 for one who died");
         // It was not dead, but slow: it finds out when it wants to write
         wakes.countDown();

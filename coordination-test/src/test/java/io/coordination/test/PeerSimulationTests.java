@@ -46,7 +46,7 @@ class PeerSimulationTests {
     @Test
     void theSameSeedGivesTheSameTrace() {
         for (long seed = 0; seed < 3; seed++) {
-            assertThat(traceOf(seed)).isEqualTo(traceOf(seed));
+            assertThat(traceOf(seed)).isNotEmpty().isEqualTo(traceOf(seed));
         }
     }
 
