@@ -66,9 +66,11 @@ class ElectionsTests {
 
     @Test
     void theHighestPriorityLeadsAndItsWorkRunsThereAlone() throws Exception {
-        instances.start("box-a", GROUP + "priority=1");
-        instances.start("box-b", GROUP + "priority=7");
-        instances.start("box-c", GROUP + "priority=3");
+        // An election ends when all have answered, or after the window without those that are late
+        String window = GROUP + "window=5s";
+        instances.start("box-a", GROUP + "priority=1", window);
+        instances.start("box-b", GROUP + "priority=7", window);
+        instances.start("box-c", GROUP + "priority=3", window);
 
         Leader leader = awaitLeader();
         assertThat(leader.process().nodeId()).isEqualTo("box-b");
@@ -103,10 +105,13 @@ class ElectionsTests {
 
         assertThat(List.of(first, second, third, fourth))
                 .extracting(leader -> leader.term().value())
-                .isSorted();
-        assertThat(work(named).news()).containsSubsequence("granted " + second.term(), "revoked " + second.term());
-        assertThat(work(fourth.process().nodeId()).news())
-                .containsSubsequence("leader " + second, "leader " + third, "leader " + fourth);
+                .isSorted()
+                .doesNotHaveDuplicates();
+        await().untilAsserted(() -> {
+            assertThat(work(named).news()).containsSubsequence("granted " + second.term(), "revoked " + second.term());
+            assertThat(work(fourth.process().nodeId()).news())
+                    .containsSubsequence("leader " + second, "leader " + third, "leader " + fourth);
+        });
     }
 
     /** Until another process leads. */

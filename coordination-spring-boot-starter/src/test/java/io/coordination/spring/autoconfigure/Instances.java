@@ -22,6 +22,16 @@ final class Instances implements AutoCloseable {
 
     static final List<String> VOTERS = List.of("box-a", "box-b", "box-c");
 
+    /**
+     * A grant of 5 s outlasts a pause of 3 s. Voters that all start anew do not wait for it to pass, but only for the
+     * difference of their clocks.
+     */
+    private static final Map<String, Object> DEFAULTS = Map.of(
+            "coordination.peers.grant", "5s",
+            "coordination.peers.fresh", "true",
+            "coordination.peers.workers", "false",
+            "coordination.peers.max-clock-difference", "100ms");
+
     private final Class<?> application;
     private final WebApplicationType type;
     private final List<String> settings;
@@ -38,6 +48,10 @@ final class Instances implements AutoCloseable {
 
     /** Starts the voters that do not run, and waits until all take locks. */
     void startAll() {
+        if (running.size() == 1) {
+            // Two voters cannot read enough from the third one, and would wait for the grant to pass
+            close();
+        }
         VOTERS.stream().filter(node -> !running.containsKey(node)).forEach(this::start);
         VOTERS.forEach(this::awaitReady);
     }
@@ -48,13 +62,12 @@ final class Instances implements AutoCloseable {
         arguments.add("--coordination.node-id=" + node);
         arguments.add("--coordination.peers.secret=a secret for tests only");
         arguments.add("--coordination.peers.address=localhost");
-        // Leases must outlast a garbage collection in this JVM, which can take a second
-        arguments.add("--coordination.peers.grant=5s");
         arguments.add("--server.port=0");
         ports.forEach(
                 (member, port) -> arguments.add("--coordination.peers.members." + member + "=ws://localhost:" + port));
         SpringApplication starting = new SpringApplication(application);
         starting.setWebApplicationType(type);
+        starting.setDefaultProperties(DEFAULTS);
         ConfigurableApplicationContext instance = starting.run(arguments.toArray(String[]::new));
         running.put(node, instance);
         return instance;

@@ -20,7 +20,9 @@ class PeerReadinessTests {
 
     @Test
     void whenItsVoteCountsUnlessTheApplicationHasTakenItsReadinessBack() {
-        try (Instances instances = new Instances(Application.class, WebApplicationType.NONE)) {
+        // With so long a grant, no vote counts before all three voters run
+        try (Instances instances =
+                new Instances(Application.class, WebApplicationType.NONE, "--coordination.peers.grant=5m")) {
             instances.start("box-a");
             await(instances, "box-a", ReadinessState.REFUSING_TRAFFIC);
             assertThat(health(instances, "box-a")).isEqualTo(Status.OUT_OF_SERVICE);

@@ -12,6 +12,7 @@ import io.coordination.spring.actuate.CoordinationNode;
 import io.coordination.spring.actuate.LockHistory;
 import io.coordination.spring.actuate.PeerReport;
 import io.coordination.spring.actuate.PeerStatus;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -51,7 +52,7 @@ class PeersInActuatorTests {
 
     @Test
     void theEndpointShowsTheOtherInstances() throws Exception {
-        PeerReport peers = report("box-a");
+        PeerReport peers = awaitUp("box-a", 2);
 
         assertThat(peers.voters()).containsExactlyElementsOf(Instances.VOTERS);
         assertThat(peers.state()).isEqualTo("ready");
@@ -68,9 +69,13 @@ class PeersInActuatorTests {
 
     @Test
     void healthIsDownWithoutAMajority() throws Exception {
-        assertThat(health("box-a").getStatus()).isEqualTo(Status.UP);
-        assertThat(health("box-a").getDetails())
-                .containsEntry("votersUp", "3 of 3")
+        Health withAll = Awaitility.await()
+                .atMost(Duration.ofSeconds(30))
+                .until(
+                        () -> health("box-a"),
+                        health -> "3 of 3".equals(health.getDetails().get("votersUp")));
+        assertThat(withAll.getStatus()).isEqualTo(Status.UP);
+        assertThat(withAll.getDetails())
                 .containsEntry("tokensRiseBy", "wall clocks")
                 .containsEntry("state", "ready");
 
@@ -101,11 +106,8 @@ class PeersInActuatorTests {
                         .gauge()
                         .value())
                 .isEqualTo(1);
-        assertThat(meters.get("coordination.peers.members")
-                        .tag("state", "up")
-                        .gauge()
-                        .value())
-                .isEqualTo(2);
+        Gauge up = meters.get("coordination.peers.members").tag("state", "up").gauge();
+        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> up.value() == 2);
         assertThat(meters.get("coordination.peers.links").functionCounter().count())
                 .isGreaterThanOrEqualTo(2);
         assertThat(meters.get("coordination.peers.refused")
@@ -120,11 +122,9 @@ class PeersInActuatorTests {
                                 .timeGauge()
                                 .value()
                         > 0);
-        assertThat(meters.get("coordination.peers.queued")
-                        .tag("lane", "data")
-                        .gauge()
-                        .value())
-                .isZero();
+        Gauge queued =
+                meters.get("coordination.peers.queued").tag("lane", "data").gauge();
+        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> queued.value() == 0);
     }
 
     @Test
@@ -141,13 +141,17 @@ class PeersInActuatorTests {
                 .untilAsserted(() -> assertThat(news).containsSubsequence("box-b GONE", "box-b UP"));
     }
 
-    private void awaitUp(String node, int others) {
-        Awaitility.await()
+    /** Returns the report that shows them up. After a pause of this JVM, they are suspected for a moment. */
+    private PeerReport awaitUp(String node, int others) {
+        return Awaitility.await()
                 .atMost(Duration.ofSeconds(30))
-                .until(() -> report(node).members().stream()
-                                .filter(member -> "up".equals(member.state()))
-                                .count()
-                        == others);
+                .until(() -> report(node), peers -> countUp(peers) == others);
+    }
+
+    private static long countUp(PeerReport peers) {
+        return peers.members().stream()
+                .filter(member -> "up".equals(member.state()))
+                .count();
     }
 
     private PeerReport report(String node) {

@@ -113,6 +113,10 @@ class PeersOverTlsTests {
         List<String> arguments = new ArrayList<>();
         arguments.add("--coordination.node-id=" + node);
         arguments.add("--coordination.peers.address=localhost");
+        // Voters that all start anew wait only for the difference of their clocks
+        arguments.add("--coordination.peers.fresh=true");
+        arguments.add("--coordination.peers.workers=false");
+        arguments.add("--coordination.peers.max-clock-difference=100ms");
         arguments.add("--coordination.peers.grant=5s");
         arguments.add("--coordination.peers.ssl.bundle=links");
         ports.forEach(

@@ -100,9 +100,7 @@ class PeersTests {
         instances.stop("box-b");
 
         assertThatExceptionOfType(LockNotAcquiredException.class)
-                .isThrownBy(() -> instances
-                        .locks("box-a")
-                        .acquire(SEAT, LockOptions.defaults().withWaitAtMost(Duration.ofSeconds(2))))
+                .isThrownBy(() -> instances.locks("box-a").acquire(SEAT, ONCE))
                 .satisfies(e ->
                         assertThat(e.getCause()).hasMessageContaining("box-b").hasMessageContaining("box-c"));
     }
@@ -121,13 +119,23 @@ class PeersTests {
 
     @Test
     void aWorkerTakesLocksWithoutAVote() throws Exception {
-        instances.start("worker-1", "--coordination.peers.role=worker");
-        Awaitility.await().atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> {
-            try (Lease lease = instances.locks("worker-1").acquire(SEAT, ONCE)) {
-                return lease.state() == LeaseState.HELD;
-            }
-        });
-        instances.stop("worker-1");
+        // Where workers may ask, voters wait for a whole grant at their start
+        try (Instances withWorkers = new Instances(
+                Instance.class,
+                WebApplicationType.NONE,
+                "--coordination.peers.workers=true",
+                "--coordination.peers.fresh=false",
+                "--coordination.peers.grant=500ms")) {
+            withWorkers.start("box-a");
+            withWorkers.start("box-b");
+            withWorkers.start("worker-1", "--coordination.peers.role=worker");
+            Awaitility.await().atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> {
+                try (Lease lease = withWorkers.locks("worker-1").acquire(SEAT, ONCE)) {
+                    return lease.state() == LeaseState.HELD;
+                }
+            });
+            withWorkers.stop("worker-1");
+        }
     }
 
     @Configuration(proxyBeanMethods = false)
