@@ -75,8 +75,8 @@ class ActuatorOverHttpTests {
             assertThat(report.path("store").asString()).isEqualTo("local");
             assertThat(report.path("totals").propertyNames())
                     .containsExactly("held", "waiting", "atRisk", "ended", "lost");
-            assertThat(report.path("totals").path("held").asInt()).isPositive();
-            assertThat(report.path("totals").path("waiting").asInt()).isPositive();
+            assertThat(report.path("totals").path("held").asInt()).isEqualTo(1);
+            assertThat(report.path("totals").path("waiting").asInt()).isEqualTo(1);
             JsonNode row = report.path("held").path(0);
             assertThat(row.propertyNames())
                     .containsExactly(
@@ -129,14 +129,14 @@ class ActuatorOverHttpTests {
         }
         try (Lease one = locks.acquire(Resource.of("limited", "1"));
                 Lease two = locks.acquire(Resource.of("limited", "2"))) {
-            assertThat(one.token()).isNotNull();
-            assertThat(two.token()).isNotNull();
+            one.ensureHeld();
+            two.ensureHeld();
             JsonNode report = get("/actuator/coordination?name=limited&limit=1");
 
             assertThat(report.path("held").size()).isEqualTo(1);
             assertThat(report.path("held").path(0).path("key").asString()).isEqualTo("1");
             assertThat(report.path("history").size()).isEqualTo(1);
-            assertThat(report.path("totals").path("held").asInt()).isGreaterThanOrEqualTo(2);
+            assertThat(report.path("totals").path("held").asInt()).isEqualTo(2);
         }
     }
 
@@ -167,7 +167,7 @@ class ActuatorOverHttpTests {
     @Test
     void healthSaysHowFarTheLocksReachAndHowManyThereAre() throws Exception {
         try (Lease lease = locks.acquire(Resource.named("health"))) {
-            assertThat(lease.token()).isNotNull();
+            lease.ensureHeld();
             JsonNode component = get("/actuator/health").path("components").path("coordination");
 
             assertThat(component.path("status").asString()).isEqualTo("UP");
@@ -184,7 +184,7 @@ class ActuatorOverHttpTests {
                             "failedRollbacks",
                             "messages");
             assertThat(details.path("scope").asString()).isEqualTo("this JVM");
-            assertThat(details.path("held").asInt()).isPositive();
+            assertThat(details.path("held").asInt()).isEqualTo(1);
             assertThat(details.path("atRisk").asInt()).isZero();
         }
     }

@@ -35,7 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
             "coordination.store=jdbc",
             "coordination.operations.cancel-grace=0",
             "coordination.page.hide-data=true",
-            "spring.lifecycle.timeout-per-shutdown-phase=1s",
+            "spring.lifecycle.timeout-per-shutdown-phase=100ms",
             "management.endpoints.web.exposure.include=coordinationpage,health"
         })
 class FailingStoreTests {

@@ -47,13 +47,16 @@ class OperationsOverHttpTests {
 
     @Test
     void theEndpointTellsWhatRunsAndWhatWaits() throws Exception {
+        CountDownLatch inside = new CountDownLatch(1);
         CountDownLatch go = new CountDownLatch(1);
-        OperationHandle<String> running = operations.submit(
-                blocking("print", go).withId("print-1").withKey("printer").withPriority(Priority.HIGH));
+        OperationHandle<String> running = operations.submit(blocking("print", inside, go)
+                .withId("print-1")
+                .withKey("printer")
+                .withPriority(Priority.HIGH));
         OperationHandle<String> dependent =
                 operations.submit(Operation.of("mail", context -> "mailed").dependsOn("print-1"));
         try {
-            await().until(() -> operations.counts().running() == 1);
+            inside.await();
 
             JsonNode section = operations("?name=print");
 
@@ -69,6 +72,8 @@ class OperationsOverHttpTests {
             assertThat(section.path("totals").path("ended").propertyNames())
                     .containsExactly("succeeded", "failed", "timed-out", "cancelled", "skipped", "expired", "evicted");
             assertThat(section.path("current").size()).isEqualTo(1);
+            assertThat(operations("").path("current").size()).isEqualTo(2);
+            assertThat(operations("?limit=1").path("current").size()).isEqualTo(1);
             JsonNode row = section.path("current").path(0);
             assertThat(row.propertyNames())
                     .containsExactly(
@@ -160,9 +165,10 @@ class OperationsOverHttpTests {
 
     @Test
     void healthIsOutOfServiceOnlyWhileBodiesThatDoNotLeaveKeepOthersFromTheirTurn() throws Exception {
+        CountDownLatch inside = new CountDownLatch(1);
         CountDownLatch go = new CountDownLatch(1);
-        OperationHandle<String> stuck = operations.submit(deaf("stuck", go));
-        await().until(() -> operations.counts().running() == 1);
+        OperationHandle<String> stuck = operations.submit(deaf("stuck", inside, go));
+        inside.await();
         stuck.cancel("takes too long");
         await().until(() -> operations.counts().abandoned() == 1);
 
@@ -215,19 +221,21 @@ class OperationsOverHttpTests {
                         .path(0)
                         .path("value")
                         .asInt())
-                .isPositive();
+                .isEqualTo(1024);
     }
 
-    private static Operation<String> blocking(String name, CountDownLatch go) {
+    private static Operation<String> blocking(String name, CountDownLatch inside, CountDownLatch go) {
         return Operation.of(name, context -> {
+            inside.countDown();
             go.await();
             return "done";
         });
     }
 
     /** Does not heed an interrupt. */
-    private static Operation<String> deaf(String name, CountDownLatch go) {
+    private static Operation<String> deaf(String name, CountDownLatch inside, CountDownLatch go) {
         return Operation.of(name, context -> {
+            inside.countDown();
             while (true) {
                 try {
                     go.await();

@@ -83,6 +83,7 @@ class ApplicationEventsTests {
     @Test
     void aRollbackThatDoesNotLeaveIsAnEventAtOnceAndNoneWhenItHasLeft() {
         events.rollbackAbandoned(rollback(true));
+        assertThat(tasks).hasSize(1);
         events.rolledBack(rollback(true));
         tasks.forEach(Runnable::run);
         assertThat(heard).containsExactly(new RollbackFailed(rollback(true)));

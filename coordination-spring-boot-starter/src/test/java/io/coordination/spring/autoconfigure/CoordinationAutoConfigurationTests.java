@@ -10,6 +10,7 @@ import io.coordination.lock.EndedLease;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseLoss;
 import io.coordination.lock.LeaseRequest;
+import io.coordination.lock.LeaseState;
 import io.coordination.lock.LeaseStore;
 import io.coordination.lock.LocalLeaseStore;
 import io.coordination.lock.LockManagerBuilder;
@@ -102,8 +103,11 @@ class CoordinationAutoConfigurationTests {
             Lease first = locks.acquire(SEAT);
             request.set("mine");
             CompletableFuture<String> second = locks.acquireAsync(SEAT, locks.optionsFor(SEAT))
-                    .thenApply(lease ->
-                            request.get() + " with " + Thread.currentThread().getContextClassLoader());
+                    .thenApply(lease -> {
+                        // The context does not close while a lease is held
+                        lease.close();
+                        return request.get() + " with " + Thread.currentThread().getContextClassLoader();
+                    });
             request.remove();
             Thread elsewhere = new Thread(first::close);
             elsewhere.setContextClassLoader(ClassLoader.getPlatformClassLoader());
@@ -296,13 +300,15 @@ class CoordinationAutoConfigurationTests {
     @Test
     void nobodyIsWarnedWhoChoseTheLocalStore(CapturedOutput output) {
         context.withPropertyValues("coordination.store=local")
-                .run(started -> assertThat(output).doesNotContain("limited to this JVM"));
+                .run(started -> assertThat(started).hasNotFailed());
+        assertThat(output).doesNotContain("limited to this JVM");
     }
 
     @Test
     void nobodyIsWarnedWhoHasAStore(CapturedOutput output) {
         context.withUserConfiguration(OwnStore.class)
-                .run(started -> assertThat(output).doesNotContain("limited to this JVM"));
+                .run(started -> assertThat(started).hasNotFailed());
+        assertThat(output).doesNotContain("limited to this JVM");
     }
 
     @Test
@@ -336,8 +342,11 @@ class CoordinationAutoConfigurationTests {
         context.run(started -> {
             ConfigurableApplicationContext running = started.getSourceApplicationContext();
             DistributedLockManager locks = started.getBean(DistributedLockManager.class);
-            running.stop();
-            running.start();
+            try (Lease lease = locks.acquire(SEAT)) {
+                running.stop();
+                running.start();
+                assertThat(lease.state()).isEqualTo(LeaseState.HELD);
+            }
             locks.acquire(SEAT).close();
         });
     }

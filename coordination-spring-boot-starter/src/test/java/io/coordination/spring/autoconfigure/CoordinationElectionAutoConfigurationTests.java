@@ -9,6 +9,7 @@ import io.coordination.annotation.WithLock;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.election.LeadershipListener;
 import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.FencingToken;
 import io.coordination.spring.actuate.CoordinationEndpoint;
 import io.coordination.spring.actuate.ElectionRow;
 import io.coordination.spring.event.LeadershipGranted;
@@ -90,7 +91,8 @@ class CoordinationElectionAutoConfigurationTests {
                             .gauge()
                             .value())
                     .isZero();
-            assertThat(meters.get("coordination.election.term").gauge().value()).isPositive();
+            long base = Long.parseLong(term) / FencingToken.BLOCK;
+            assertThat(meters.get("coordination.election.term").gauge().value()).isEqualTo((double) base);
         });
     }
 

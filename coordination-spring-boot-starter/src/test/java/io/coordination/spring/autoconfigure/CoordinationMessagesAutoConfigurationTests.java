@@ -86,9 +86,9 @@ class CoordinationMessagesAutoConfigurationTests {
                         Subscriber.class,
                         () -> Subscriber.of("orders", Paid.class, message -> {}).withName("paid"))
                 .run(started -> assertThat(output)
-                        .contains("Messages reach only this instance")
-                        .contains("Listeners of the topic \"orders\" declare the types [" + Paid.class.getName() + ", "
-                                + Placed.class.getName() + "]"));
+                        .containsOnlyOnce("Messages reach only this instance")
+                        .containsOnlyOnce("Listeners of the topic \"orders\" declare the types [" + Paid.class.getName()
+                                + ", " + Placed.class.getName() + "]"));
     }
 
     record Placed(int amount) {}

@@ -11,6 +11,7 @@ import io.coordination.lock.Resource;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.Operation;
 import io.coordination.operation.OperationExecutorBuilder;
+import io.coordination.operation.OperationHandle;
 import io.coordination.operation.OperationObserver;
 import io.coordination.operation.OperationRejectedException;
 import io.coordination.operation.OperationReport;
@@ -272,8 +273,15 @@ class CoordinationOperationsAutoConfigurationTests {
         context.run(started -> {
             ConfigurableApplicationContext running = started.getSourceApplicationContext();
             AtomicOperationExecutor operations = started.getBean(AtomicOperationExecutor.class);
+            CountDownLatch go = new CountDownLatch(1);
+            OperationHandle<Boolean> print =
+                    operations.submit(Operation.of("print", inside -> go.await(30, TimeUnit.SECONDS)));
+            OperationHandle<String> queued = operations.submit(Operation.of("mail", inside -> "mailed"));
             running.stop();
             running.start();
+            go.countDown();
+            assertThat(print.result().join()).isTrue();
+            assertThat(queued.result().join()).isEqualTo("mailed");
             operations.execute(Operation.of("ship", inside -> "shipped"));
         });
     }

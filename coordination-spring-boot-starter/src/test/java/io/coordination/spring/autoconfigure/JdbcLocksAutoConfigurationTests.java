@@ -13,7 +13,10 @@ import io.coordination.lock.LockOptions;
 import io.coordination.lock.LockStatus;
 import io.coordination.lock.Resource;
 import io.coordination.lock.ThreadedLeaseStore;
+import io.coordination.runtime.SystemTimeSource;
 import io.coordination.spring.actuate.CoordinationNode;
+import io.coordination.time.Moment;
+import io.coordination.time.TimeSource;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -133,8 +136,11 @@ class JdbcLocksAutoConfigurationTests {
 
     @Test
     void withOneConnectionALeaseIsLostInWordsDuringATransactionAndNothingHangs(CapturedOutput output) {
+        // The short lease must not run out before the transaction has the connection
+        StandingClock clock = new StandingClock();
         context.withPropertyValues(
                         url("one"), "spring.datasource.hikari.maximum-pool-size=1", "coordination.locks.lease=1s")
+                .withBean(TimeSource.class, () -> clock)
                 .run(started -> {
                     assertThat(output).contains("The pool has one connection");
                     TransactionTemplate transaction =
@@ -149,6 +155,7 @@ class JdbcLocksAutoConfigurationTests {
                                             lease -> transaction.executeWithoutResult(status -> {
                                                 jdbc.queryForObject("select 1", Integer.class);
                                                 lost.set(lease);
+                                                clock.start();
                                                 Awaitility.await().until(() -> lease.state() == LeaseState.LOST);
                                             })))
                             .withMessageContaining("seat");
@@ -195,5 +202,24 @@ class JdbcLocksAutoConfigurationTests {
                                 InvalidConfigurationPropertyValueException.class,
                                 e -> assertThat(e.getReason())
                                         .contains("coordination_lock", "lock.sql", "initialize-schema")));
+    }
+
+    /** Stands still until it is started, and then runs as the clock of this machine. */
+    private static final class StandingClock implements TimeSource {
+
+        private final TimeSource real = new SystemTimeSource();
+        private final Moment first = real.now();
+        private volatile long startedAt = Long.MAX_VALUE;
+
+        void start() {
+            startedAt = real.nanos();
+        }
+
+        @Override
+        public Moment now() {
+            long now = real.nanos();
+            long passed = now - Math.min(now, startedAt);
+            return new Moment(first.nanos() + passed, first.micros() + passed / 1_000);
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.coordination.spring.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.coordination.annotation.CausalListener;
 import io.coordination.causal.CrossInstanceSynchronizer;
@@ -8,6 +9,7 @@ import io.coordination.causal.Guarantee;
 import io.coordination.causal.MessageId;
 import io.coordination.causal.Outbox;
 import io.coordination.causal.PublishOptions;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
@@ -74,10 +76,14 @@ class JdbcOutboxAutoConfigurationTests {
 
                     done.toCompletableFuture().join();
                     assertThat(started.getBean(Books.class).sales).containsExactly("done");
-                    assertThat(started.getBean(MeterRegistry.class)
-                                    .get("coordination.messages.outbox")
-                                    .gauge())
-                            .isNotNull();
+                    Gauge outbox = started.getBean(MeterRegistry.class)
+                            .get("coordination.messages.outbox")
+                            .gauge();
+                    await().untilAsserted(() -> {
+                        assertThat(jdbc.queryForList("select owner from letters", String.class))
+                                .isEmpty();
+                        assertThat(outbox.value()).isZero();
+                    });
                 });
     }
 

@@ -2,6 +2,8 @@ package io.coordination.spring.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +18,12 @@ class NodeNameTests {
 
     @Test
     void withoutItTheResolverIsAsked() {
-        assertThat(NodeName.ofThisMachine(Map.of())).isNotBlank();
+        String resolved;
+        try {
+            resolved = InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException nameWithoutAddress) {
+            resolved = "localhost";
+        }
+        assertThat(NodeName.ofThisMachine(Map.of())).isEqualTo(resolved);
     }
 }

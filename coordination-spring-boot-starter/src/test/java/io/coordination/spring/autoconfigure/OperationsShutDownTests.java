@@ -132,7 +132,7 @@ class OperationsShutDownTests {
         assertThat(inside.await(30, TimeUnit.SECONDS)).isTrue();
         context.close();
 
-        assertThat(running.result()).isCompletedExceptionally();
+        assertThatThrownBy(running::await).isInstanceOf(OperationCancelledException.class);
         running.settled().get(30, TimeUnit.SECONDS);
         go.countDown();
     }

@@ -195,6 +195,14 @@ class PeerSettingsTests {
         fails(member("box-a"), "--coordination.node-id=box-a", SECRET, "--coordination.peers.data-directory=" + file);
 
         assertThat(output).contains("APPLICATION FAILED TO START").contains(file.toString());
+
+        String data = "--coordination.peers.data-directory=" + directory.resolve("data");
+        application()
+                .run(member("box-b"), "--coordination.node-id=box-b", SECRET, data)
+                .close();
+        fails(member("box-a"), "--coordination.node-id=box-a", SECRET, data);
+
+        assertThat(output).contains("is that of box-b, and this is box-a");
     }
 
     @Test

@@ -44,7 +44,7 @@ class LockedOperationTests {
             assertThatThrownBy(() -> sales.sell("1", () -> {
                         assertThat(executor.current().flatMap(context -> context.lease()))
                                 .map(Lease::token)
-                                .isEqualTo(locks.current().map(Lease::token));
+                                .contains(locks.current().orElseThrow().token());
                         sales.notes().add("body " + locks.locks().size());
                         throw new IOException("failed");
                     }))
@@ -72,7 +72,7 @@ class LockedOperationTests {
     void aBusyLockEndsOrSkipsTheCallAsAskedFor() {
         run((app, sales, locks, executor) -> {
             try (Lease elsewhere = locks.acquire(SALE)) {
-                assertThat(elsewhere.token()).isNotNull();
+                elsewhere.ensureHeld();
                 assertThat(OperationContexts.failureOf(OperationContexts.elsewhere(() -> sales.sell("1", () -> "ran"))))
                         .isInstanceOf(LockNotAcquiredException.class);
                 assertThat(sales.skipped("1", () -> "ran")).isEmpty();
@@ -96,7 +96,7 @@ class LockedOperationTests {
     void aBusyLockOfAnotherCallInsideIsNoReasonToSkip() {
         run((app, sales, locks, executor) -> {
             try (Lease elsewhere = locks.acquire(Resource.of("sale", "2"))) {
-                assertThat(elsewhere.token()).isNotNull();
+                elsewhere.ensureHeld();
                 assertThat(OperationContexts.failureOf(OperationContexts.elsewhere(() ->
                                 sales.skipped("1", () -> (String) sales.sell("2", () -> "ran")))))
                         .isInstanceOf(LockNotAcquiredException.class);
@@ -108,7 +108,7 @@ class LockedOperationTests {
     void anInterruptWhileWaitingForTheLockIsKeptForAMethodThatDoesNotDeclareIt() {
         run((app, sales, locks, executor) -> {
             try (Lease elsewhere = locks.acquire(Resource.named("quiet"))) {
-                assertThat(elsewhere.token()).isNotNull();
+                elsewhere.ensureHeld();
                 CompletableFuture<Boolean> flag = OperationContexts.elsewhere(() -> {
                     Thread.currentThread().interrupt();
                     assertThatThrownBy(sales::quiet).isInstanceOf(CallInterruptedException.class);

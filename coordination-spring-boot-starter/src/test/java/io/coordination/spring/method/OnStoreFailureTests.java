@@ -24,29 +24,23 @@ import org.springframework.context.annotation.Configuration;
 @Tag("aop")
 class OnStoreFailureTests {
 
-    /** So long it is tried to give back what may have been granted. */
-    private static final String BRIEF = "coordination.locks.lease=100ms";
-
     @Test
     void aCallFailsIsLeftOutOrRunsWithoutItsLockAsTheMethodSays() {
-        LockContext.with(Desk.class)
-                .withPropertyValues(BRIEF)
-                .withUserConfiguration(Broken.class)
-                .run(app -> {
-                    Desk desk = app.getBean(Desk.class);
-                    assertThatExceptionOfType(LockNotAcquiredException.class)
-                            .isThrownBy(desk::fails)
-                            .withMessageContaining("the database is away");
-                    assertThat(desk.skips()).isEmpty();
-                    assertThat(desk.proceeds()).isEqualTo("ran");
-                });
+        LockContext.with(Desk.class).withUserConfiguration(Broken.class).run(app -> {
+            Desk desk = app.getBean(Desk.class);
+            assertThatExceptionOfType(LockNotAcquiredException.class)
+                    .isThrownBy(desk::fails)
+                    .withMessageContaining("the database is away");
+            assertThat(desk.skips()).isEmpty();
+            assertThat(desk.proceeds()).isEqualTo("ran");
+        });
     }
 
     @Test
     void theOperatorMaySayOtherwise() {
         LockContext.with(Desk.class)
                 .withUserConfiguration(Broken.class)
-                .withPropertyValues(BRIEF, "coordination.locks.names.fails.on-store-failure=proceed")
+                .withPropertyValues("coordination.locks.names.fails.on-store-failure=proceed")
                 .run(app -> assertThat(app.getBean(Desk.class).fails()).isEqualTo("ran"));
     }
 
@@ -105,7 +99,8 @@ class OnStoreFailureTests {
 
                 @Override
                 public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
-                    reply.accept(new ReleaseAnswer.Unknown(away));
+                    // The context would repeat an unconfirmed release for a whole lease before it closes
+                    reply.accept(new ReleaseAnswer.Released());
                 }
             };
         }

@@ -2,9 +2,11 @@ package io.coordination.spring.method;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.coordination.annotation.AtomicOperation;
 import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.operation.OperationRejectedException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -52,12 +54,12 @@ class OperationBesideOtherAdviceTests {
                     CompletableFuture<Void> work = new CompletableFuture<>();
                     CompletableFuture<Void> first = worker.holds(work);
                     CompletableFuture<String> result = worker.async();
+                    AtomicOperationExecutor executor = app.getBean(AtomicOperationExecutor.class);
+                    await().until(() -> executor.operations().size() == 2);
                     assertThat(result).isNotDone();
                     work.complete(null);
                     first.join();
-                    assertThat(result.join())
-                            .isNotEqualTo(Thread.currentThread().getName())
-                            .isEqualTo(worker.notes().get(0));
+                    assertThat(result.join()).startsWith("task-");
                 });
     }
 
@@ -80,6 +82,9 @@ class OperationBesideOtherAdviceTests {
             assertThat(worker.cached("a")).isEqualTo("value of a");
             assertThat(worker.cached("a")).isEqualTo("value of a");
             assertThat(worker.notes()).containsExactly("computed a");
+
+            app.getBean(AtomicOperationExecutor.class).shutDown().join();
+            assertThatThrownBy(() -> worker.cached("a")).isInstanceOf(OperationRejectedException.class);
         });
     }
 
@@ -160,7 +165,6 @@ class OperationBesideOtherAdviceTests {
         @Async
         @AtomicOperation
         CompletableFuture<String> async() {
-            notes.add(Thread.currentThread().getName());
             return CompletableFuture.completedFuture(Thread.currentThread().getName());
         }
 

@@ -2,6 +2,7 @@ package io.coordination.spring.method;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.coordination.annotation.WithLock;
 import io.coordination.lock.DistributedLockManager;
@@ -35,7 +36,8 @@ class OtherAdviceTests {
                     CompletableFuture<String> result;
                     try (Lease elsewhere = locks.acquire(Resource.named("worker"))) {
                         result = app.getBean(Worker.class).async();
-                        assertThat(elsewhere.token()).isNotNull();
+                        await().until(() -> locks.locks().get(0).waiting() == 1);
+                        elsewhere.ensureHeld();
                         assertThat(result).isNotDone();
                     }
                     assertThat(result.join())

@@ -40,7 +40,7 @@ class ReactiveCallTests {
             AtomicInteger calls = new AtomicInteger();
             Mono<Integer> mono = feed.mono(() -> Mono.fromSupplier(calls::incrementAndGet));
             try (Lease elsewhere = locks.acquire(Resource.named("feed"))) {
-                assertThat(elsewhere.token()).isNotNull();
+                elsewhere.ensureHeld();
                 assertThat(calls).hasValue(0);
             }
             assertThat(mono.block(LONG)).isEqualTo(1);
@@ -113,7 +113,7 @@ class ReactiveCallTests {
     void cancellationEndsTheWait() {
         run((feed, locks, time) -> {
             try (Lease elsewhere = locks.acquire(Resource.named("feed"))) {
-                assertThat(elsewhere.token()).isNotNull();
+                elsewhere.ensureHeld();
                 Disposable waiting = feed.waiting(() -> Mono.just(1)).subscribe();
                 assertThat(waiting(locks)).isEqualTo(1);
                 waiting.dispose();
@@ -184,7 +184,7 @@ class ReactiveCallTests {
     void aBusyLockFailsOrSkipsAsAskedFor() {
         run((feed, locks, time) -> {
             try (Lease elsewhere = locks.acquire(Resource.named("feed"))) {
-                assertThat(elsewhere.token()).isNotNull();
+                elsewhere.ensureHeld();
                 StepVerifier.create(feed.mono(() -> Mono.just(1))).verifyError(LockNotAcquiredException.class);
                 StepVerifier.create(feed.skippedMono()).verifyComplete();
                 StepVerifier.create(feed.skippedFlux()).verifyComplete();

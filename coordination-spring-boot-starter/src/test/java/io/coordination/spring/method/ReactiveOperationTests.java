@@ -8,6 +8,7 @@ import io.coordination.annotation.AtomicOperation;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.OperationContext;
 import io.coordination.operation.OperationTimeoutException;
+import io.coordination.test.VirtualTime;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -89,7 +90,7 @@ class ReactiveOperationTests {
             };
             flux.subscribe(subscriber);
             await().untilAsserted(() -> assertThat(seen).containsExactly("1", "2"));
-            assertThat(made).hasValueLessThan(1000);
+            assertThat(made).hasValue(2);
             assertThat(executor.counts().running()).isEqualTo(1);
             subscriber.cancel();
             await().until(() -> executor.operations().isEmpty());
@@ -123,14 +124,21 @@ class ReactiveOperationTests {
 
     @Test
     void aTimeOutCancelsTheWork() {
-        run((feed, executor) -> {
-            assertThatThrownBy(() -> feed.briefMono(() ->
-                                    work.asMono().doOnCancel(() -> feed.notes().add("mono cancelled")))
-                            .block(LONG))
+        // The time is up only when the work has begun
+        OperationContexts.with(VirtualTime.class, Feed.class).run(app -> {
+            Feed feed = app.getBean(Feed.class);
+            AtomicOperationExecutor executor = app.getBean(AtomicOperationExecutor.class);
+            VirtualTime time = app.getBean(VirtualTime.class);
+            Mono<String> mono = work.asMono()
+                    .doOnRequest(any -> time.advance(Duration.ofMillis(50)))
+                    .doOnCancel(() -> feed.notes().add("mono cancelled"));
+            Flux<String> flux = values.asFlux()
+                    .doOnRequest(any -> time.advance(Duration.ofMillis(50)))
+                    .doOnCancel(() -> feed.notes().add("flux cancelled"));
+
+            assertThatThrownBy(() -> feed.briefMono(() -> mono).block(LONG))
                     .isInstanceOf(OperationTimeoutException.class);
-            assertThatThrownBy(() -> feed.briefFlux(() -> values.asFlux()
-                                    .doOnCancel(() -> feed.notes().add("flux cancelled")))
-                            .blockLast(LONG))
+            assertThatThrownBy(() -> feed.briefFlux(() -> flux).blockLast(LONG))
                     .isInstanceOf(OperationTimeoutException.class);
             await().until(() -> executor.operations().isEmpty());
             assertThat(feed.notes()).containsExactly("mono cancelled", "undone", "flux cancelled", "undone");
@@ -201,8 +209,9 @@ class ReactiveOperationTests {
         run((feed, executor) -> {
             Disposable first = feed.mono("a", work::asMono).subscribe();
             await().until(() -> executor.counts().running() == 1);
-            Disposable mono = feed.mono("b", () -> Mono.just("ran")).subscribe(feed.notes()::add);
-            Disposable flux = feed.flux("c", () -> Flux.just("ran")).subscribe(feed.notes()::add);
+            Mono<String> noted = Mono.just("ran").doOnNext(feed.notes()::add);
+            Disposable mono = feed.mono("b", () -> noted).subscribe();
+            Disposable flux = feed.flux("c", noted::flux).subscribe();
             assertThat(executor.operations()).hasSize(3);
             mono.dispose();
             flux.dispose();
@@ -211,7 +220,7 @@ class ReactiveOperationTests {
             await().until(() -> executor.operations().isEmpty());
             assertThat(feed.notes()).isEmpty();
             assertThat(output).doesNotContain("onErrorDropped");
-            assertThat(first.isDisposed()).isTrue();
+            await().until(first::isDisposed);
         });
     }
 
@@ -258,10 +267,14 @@ class ReactiveOperationTests {
 
     @Test
     void anInnerPublisherWithAKeyDoesNotBlockTheSubscriber() {
-        run((feed, executor) -> assertThat(feed.mono(
-                                "outer", () -> feed.byProxy().keyed("k", () -> Mono.just("keyed")))
-                        .block(LONG))
-                .isEqualTo("keyed"));
+        run((feed, executor) -> {
+            // Subscribed to one after another: the holder of the key ends only if the waiter lets the subscriber go on
+            Mono<String> holder = feed.keyed("k", work::asMono);
+            Mono<String> waiter = feed.keyed("k", () -> Mono.just("keyed"));
+            Mono<Sinks.EmitResult> end = Mono.fromCallable(() -> work.tryEmitValue("first"));
+            Mono<String> all = Mono.zip(holder, waiter, end).map(each -> each.getT1() + " " + each.getT2());
+            assertThat(feed.mono("outer", () -> all).block(LONG)).isEqualTo("first keyed");
+        });
     }
 
     @Test

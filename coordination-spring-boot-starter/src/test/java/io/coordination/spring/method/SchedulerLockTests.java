@@ -19,7 +19,7 @@ class SchedulerLockTests {
     void whoeverComesWhileAnotherRunsLeavesItOut() {
         LockContext.with(Jobs.class).run(app -> {
             try (Lease elsewhere = app.getBean(DistributedLockManager.class).acquire(Resource.named("invoices"))) {
-                assertThat(elsewhere.token()).isNotNull();
+                elsewhere.ensureHeld();
                 app.getBean(Jobs.class).sendInvoices();
             }
             assertThat(app.getBean(Jobs.class).runs()).isZero();

@@ -142,7 +142,7 @@ class StageCallTests {
     void aBusyLockFailsOrSkipsAsAskedFor() {
         run((app, jobs, locks) -> {
             try (Lease elsewhere = locks.acquire(Resource.named("job"))) {
-                assertThat(elsewhere.token()).isNotNull();
+                elsewhere.ensureHeld();
                 assertThatThrownBy(() -> jobs.future(() -> work)).isInstanceOf(LockNotAcquiredException.class);
                 assertThat(jobs.skippedVoid()).isCompletedWithValue(null);
                 assertThat(jobs.skippedOptional().toCompletableFuture()).isCompletedWithValue(Optional.empty());

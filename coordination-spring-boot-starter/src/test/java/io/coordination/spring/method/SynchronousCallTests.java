@@ -44,7 +44,7 @@ class SynchronousCallTests {
     void aBusyLockEndsTheCallWithoutRunningTheMethod() {
         LockContext.with(Desk.class).run(app -> {
             try (Lease elsewhere = app.getBean(DistributedLockManager.class).acquire(Resource.of("desk", "1"))) {
-                assertThat(elsewhere.token()).isNotNull();
+                elsewhere.ensureHeld();
                 assertThatThrownBy(() -> app.getBean(Desk.class).run("1", () -> "ran"))
                         .isInstanceOf(LockNotAcquiredException.class)
                         .hasMessageContaining("desk");
@@ -84,7 +84,7 @@ class SynchronousCallTests {
                     assertThat(app.getBean(Desk.class).plainLease())
                             .isBetween(Duration.ofHours(2), Duration.ofHours(3));
                     assertThat(app.getBean(Desk.class).annotatedLease())
-                            .isBetween(Duration.ofHours(0), Duration.ofHours(1));
+                            .isBetween(Duration.ofMinutes(30), Duration.ofHours(1));
                     assertThat(app.getBean(Desk.class).namedLease())
                             .isBetween(Duration.ofHours(5), Duration.ofHours(6));
                 });
@@ -102,7 +102,7 @@ class SynchronousCallTests {
         LockContext.with(Desk.class).run(app -> {
             assertThat(app.getBean(Desk.class).composed("7")).isEqualTo(Resource.of("order", "7"));
             try (Lease elsewhere = app.getBean(DistributedLockManager.class).acquire(Resource.of("order", "7"))) {
-                assertThat(elsewhere.token()).isNotNull();
+                elsewhere.ensureHeld();
                 assertThat(app.getBean(Desk.class).composedOrNothing("7")).isEmpty();
             }
         });
@@ -112,7 +112,7 @@ class SynchronousCallTests {
     void aBusyLockSkipsTheCallWhereAskedFor() {
         LockContext.with(Desk.class).run(app -> {
             try (Lease elsewhere = app.getBean(DistributedLockManager.class).acquire(Resource.named("skipped"))) {
-                assertThat(elsewhere.token()).isNotNull();
+                elsewhere.ensureHeld();
                 assertThat(app.getBean(Desk.class).skippedOptional()).isEmpty();
                 app.getBean(Desk.class).skippedVoid();
                 assertThat(app.getBean(Desk.class).hasRun()).isFalse();
@@ -137,7 +137,7 @@ class SynchronousCallTests {
     void anInterruptWhileWaitingReachesAMethodThatDeclaresIt() {
         LockContext.with(Desk.class).run(app -> {
             try (Lease elsewhere = app.getBean(DistributedLockManager.class).acquire(Resource.named("wait"))) {
-                assertThat(elsewhere.token()).isNotNull();
+                elsewhere.ensureHeld();
                 Thread.currentThread().interrupt();
                 assertThatThrownBy(() -> app.getBean(Desk.class).interruptible())
                         .isInstanceOf(InterruptedException.class);
@@ -150,7 +150,7 @@ class SynchronousCallTests {
     void anInterruptWhileWaitingIsKeptForAMethodThatDoesNotDeclareIt() {
         LockContext.with(Desk.class).run(app -> {
             try (Lease elsewhere = app.getBean(DistributedLockManager.class).acquire(Resource.named("wait"))) {
-                assertThat(elsewhere.token()).isNotNull();
+                elsewhere.ensureHeld();
                 Thread.currentThread().interrupt();
                 assertThatThrownBy(() -> app.getBean(Desk.class).uninterruptible())
                         .isInstanceOf(CallInterruptedException.class)
@@ -197,7 +197,8 @@ class SynchronousCallTests {
             assertThatThrownBy(() -> app.getBean(Desk.class)
                             .interruptedWhenLost(() -> time.lose(locks.current().orElseThrow())))
                     .isInstanceOf(InterruptedException.class)
-                    .satisfies(own -> assertThat(own.getSuppressed()).hasOnlyElementsOfType(LeaseLostException.class));
+                    .satisfies(own ->
+                            assertThat(own.getSuppressed()).hasSize(1).hasOnlyElementsOfType(LeaseLostException.class));
             assertThat(Thread.interrupted()).isFalse();
         });
     }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.annotation.AtomicOperation;
 import io.coordination.operation.OperationTimeoutException;
+import io.coordination.test.VirtualTime;
 import io.micrometer.context.ContextRegistry;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +35,7 @@ class ThreadContextTests {
 
     @Test
     void isThereInTheMethodAndInItsRollbackAfterATimeOutWhichHasAnotherThread() {
-        OperationContexts.with(Till.class).run(app -> {
+        OperationContexts.with(VirtualTime.class, Till.class).run(app -> {
             Till till = app.getBean(Till.class);
             assertThatThrownBy(till::charge).isInstanceOf(OperationTimeoutException.class);
             assertThat(till.charged().get(30, TimeUnit.SECONDS)).isEqualTo("ada on " + Thread.currentThread());
@@ -47,6 +49,11 @@ class ThreadContextTests {
 
         private final CompletableFuture<String> charged = new CompletableFuture<>();
         private final CompletableFuture<String> refunded = new CompletableFuture<>();
+        private final VirtualTime time;
+
+        Till(VirtualTime time) {
+            this.time = time;
+        }
 
         CompletableFuture<String> charged() {
             return charged;
@@ -59,6 +66,7 @@ class ThreadContextTests {
         @AtomicOperation(timeout = "50ms", rollback = "refund")
         void charge() throws InterruptedException {
             charged.complete(USER.get() + " on " + Thread.currentThread());
+            time.advance(Duration.ofMillis(50));
             new CountDownLatch(1).await();
         }
 

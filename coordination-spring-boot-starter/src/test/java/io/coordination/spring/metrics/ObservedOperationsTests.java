@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.Operation;
 import io.coordination.operation.OperationExecutorBuilder;
+import io.coordination.operation.OperationHandle;
 import io.coordination.operation.OperationOptions;
 import io.coordination.operation.Priority;
 import io.micrometer.common.KeyValue;
@@ -21,6 +22,8 @@ import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -157,7 +160,7 @@ class ObservedOperationsTests {
         operations(own).execute(ship());
 
         assertThat(recording.only().getName()).isEqualTo("work");
-        assertThat(recording.only().getLowCardinalityKeyValue("region")).isNotNull();
+        assertThat(recording.only().getLowCardinalityKeyValue("region")).isEqualTo(KeyValue.of("region", "eu"));
     }
 
     @Test
@@ -168,7 +171,7 @@ class ObservedOperationsTests {
         operations().execute(ship());
 
         await().untilAsserted(() -> assertThat(timed()).isEqualTo(1));
-        assertThat(recording.only()).isNotNull();
+        assertThat(recording.only().operation()).isEqualTo("ship");
         assertThat(timed()).isEqualTo(1);
         assertThat(registry.get("coordination.operation.active")
                         .tags("executor", "box", "name", "ship", "priority", "medium")
@@ -201,13 +204,15 @@ class ObservedOperationsTests {
     @Test
     void whatNeverBeganIsNotObserved() throws Exception {
         AtomicOperationExecutor operations = operations();
-        operations
-                .execute(Operation.of("outer", context -> operations.submit(ship())))
-                .cancel("not needed");
+        CountDownLatch go = new CountDownLatch(1);
+        operations.submit(Operation.of("first", context -> go.await(30, TimeUnit.SECONDS)));
+        OperationHandle<String> queued = operations.submit(ship());
 
-        await().until(() -> recording.stopped.stream()
-                .anyMatch(context -> context.operation().equals("outer")));
-        await().until(() -> operations.operations().isEmpty());
+        queued.cancel("not needed");
+        queued.settled().join();
+        go.countDown();
+
+        assertThat(recording.only().operation()).isEqualTo("first");
         assertThat(recording.started).isEqualTo(recording.stopped);
     }
 
