@@ -126,7 +126,8 @@ class CallersTransactionTests {
             StringBuilder line = new StringBuilder(String.format("%-36s", name));
             for (Call call : Call.values()) {
                 String outcome = outcome(place, call);
-                boolean isEither = expected.startsWith("either", line.length()) && !outcome.equals("undone");
+                boolean isEither = expected.startsWith("either", line.length())
+                        && Set.of("kept", "refused").contains(outcome);
                 line.append(String.format("%-9s", isEither ? "either" : outcome));
             }
             found.append(line.toString().stripTrailing()).append('\n');
@@ -136,6 +137,7 @@ class CallersTransactionTests {
 
     @Test
     void anOperationHasItsKeyUntilTheTransactionHasEnded() {
+        List<Place> checked = new ArrayList<>();
         List<Place> notHeld = new ArrayList<>();
         for (Place place : Place.values()) {
             Operation<Boolean> operation = Operation.of("pay", context -> true).withKey(place.name());
@@ -146,6 +148,7 @@ class CallersTransactionTests {
                             if (operations.submit(operation).state() != OperationState.QUEUED) {
                                 notHeld.add(place);
                             }
+                            checked.add(place);
                         },
                         data,
                         other);
@@ -153,6 +156,8 @@ class CallersTransactionTests {
                 // As on PostgreSQL after a failed statement
             }
         }
+        // Spring only logs a failure after the completion of a transaction
+        assertThat(checked).containsExactly(Place.values());
         assertThat(notHeld).containsExactly(Place.WITHOUT_A_TRANSACTION, Place.AFTER_ITS_COMPLETION);
     }
 
@@ -257,7 +262,7 @@ class CallersTransactionTests {
         TAKE {
             @Override
             void run(CallersTransactionTests test, String key) throws Exception {
-                test.leases.acquire(request(key, 1));
+                test.leases.acquire(request(key, 100));
             }
 
             @Override

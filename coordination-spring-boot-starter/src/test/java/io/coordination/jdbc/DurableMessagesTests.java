@@ -16,8 +16,15 @@ import io.coordination.causal.SubscriberOptions;
 import io.coordination.causal.SynchronizerBuilder;
 import io.coordination.channel.Body;
 import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.LockManagerBuilder;
+import io.coordination.lock.LockNotAcquiredException;
+import io.coordination.lock.LockObserver;
+import io.coordination.lock.LockStatus;
 import io.coordination.lock.Resource;
+import io.coordination.runtime.SystemScheduler;
+import io.coordination.runtime.SystemTimeSource;
 import io.coordination.spring.message.PlainPayloadCodec;
+import io.coordination.time.Scheduler;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,6 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -70,7 +78,18 @@ class DurableMessagesTests {
     private static final PublishOptions UNTIL_HANDLED =
             PublishOptions.defaults().withGuarantee(Guarantee.HANDLED);
 
-    private final DistributedLockManager locks = DistributedLockManager.inThisJvm();
+    private final SystemTimeSource time = new SystemTimeSource();
+    private final SystemScheduler timer = new SystemScheduler(time);
+    private final List<Resource> busy = new CopyOnWriteArrayList<>();
+    private final DistributedLockManager locks = new LockManagerBuilder()
+            .observer(new LockObserver() {
+                @Override
+                public void notAcquired(
+                        Resource resource, Duration waited, boolean contended, LockNotAcquiredException.Reason reason) {
+                    busy.add(resource);
+                }
+            })
+            .build();
     private final List<CrossInstanceSynchronizer> instances = new ArrayList<>();
     private final List<String> handled = new CopyOnWriteArrayList<>();
     private volatile CountDownLatch mayHandle = new CountDownLatch(0);
@@ -88,8 +107,10 @@ class DurableMessagesTests {
 
     @AfterEach
     void close() {
+        mayHandle.countDown();
         instances.forEach(CrossInstanceSynchronizer::close);
         locks.close();
+        timer.close();
     }
 
     @Test
@@ -99,8 +120,9 @@ class DurableMessagesTests {
         List<String> found = new ArrayList<>();
         for (Place place : Place.values()) {
             String name = place.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-            boolean isEither = expected.get(found.size()).endsWith("either");
-            found.add(String.format("%-36s%s", name, isEither ? "either" : outcome(messages, place)));
+            String outcome = outcome(messages, place);
+            boolean isEither = expected.get(found.size()).endsWith("either") && !outcome.equals("never");
+            found.add(String.format("%-36s%s", name, isEither ? "either" : outcome));
         }
         assertThat(found).isEqualTo(expected);
         awaitNothingLeft();
@@ -112,6 +134,10 @@ class DurableMessagesTests {
             place.call(() -> stage.set(publish(messages, place.name())), data, other());
         } catch (IllegalStateException refused) {
             assertThat(refused).hasMessageContaining("cannot be written into the outbox");
+            return "refused";
+        } catch (DataAccessException aborted) {
+            // As on PostgreSQL after a failed statement
+            assertThat(place).isEqualTo(Place.AFTER_A_FAILED_STATEMENT);
             return "refused";
         }
         try {
@@ -171,7 +197,7 @@ class DurableMessagesTests {
         assertThat(outbox.claim(rows.subList(0, 10), dead, ids)).hasSize(10);
         handleOnce("box-a", ids.get(4));
 
-        instance("box-a");
+        instance("box-a", withShortPauses());
 
         await().atMost(Duration.ofSeconds(60)).until(() -> handled.size() >= 195);
         awaitNothingLeft();
@@ -186,9 +212,10 @@ class DurableMessagesTests {
                 IntStream.range(0, 100).mapToObj(number -> "word " + number).toList();
         Place.transaction(data).executeWithoutResult(status -> words.forEach(word -> publish(first, word)));
 
-        CrossInstanceSynchronizer second = instance("box-b");
-        await().until(() ->
-                locks.status(Resource.of("coordination-outbox", "box-b/1")).isPresent());
+        Resource lockOfFirst = Resource.of("coordination-outbox", "box-a/1");
+        await().until(() -> locks.status(lockOfFirst).map(LockStatus::held).isPresent());
+        CrossInstanceSynchronizer second = instance("box-b", withShortPauses());
+        await("the second instance tries to take over").until(() -> busy.contains(lockOfFirst));
         mayHandle.countDown();
         publish(first, "end").join();
 
@@ -244,17 +271,40 @@ class DurableMessagesTests {
         return messages.publish(TOPIC, word, UNTIL_HANDLED).toCompletableFuture();
     }
 
+    /** Shortens the two seconds between searches of the outbox. Timeouts are longer, and stay as they are. */
+    private Scheduler withShortPauses() {
+        return new Scheduler() {
+            @Override
+            public Scheduled at(long nanos, Runnable task) {
+                long now = time.nanos();
+                boolean isPause = nanos <= now + Duration.ofSeconds(2).toNanos();
+                return timer.at(
+                        isPause ? Math.min(nanos, now + Duration.ofMillis(50).toNanos()) : nanos, task);
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
     private CrossInstanceSynchronizer instance(String node) {
-        CrossInstanceSynchronizer messages = instanceThatIsNotStarted(node);
+        return instance(node, timer);
+    }
+
+    private CrossInstanceSynchronizer instance(String node, Scheduler scheduler) {
+        CrossInstanceSynchronizer messages = instanceThatIsNotStarted(node, scheduler);
         subscribe(messages, node);
         messages.start();
         return messages;
     }
 
-    private CrossInstanceSynchronizer instanceThatIsNotStarted(String node) {
+    private CrossInstanceSynchronizer instanceThatIsNotStarted(String node, Scheduler scheduler) {
         CrossInstanceSynchronizer messages = new SynchronizerBuilder(new ProcessId(node, 1), new PlainPayloadCodec())
                 .publishing(Map.of(TOPIC, Publishing.DURABLE), new SpringTransactions())
                 .outbox(outbox, locks)
+                .timeSource(time)
+                .scheduler(scheduler)
+                .farewell(Duration.ofSeconds(30))
                 .build();
         instances.add(messages);
         return messages;

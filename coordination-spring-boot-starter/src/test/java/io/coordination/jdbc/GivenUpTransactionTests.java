@@ -104,6 +104,9 @@ class GivenUpTransactionTests {
         new Thread(() -> {
                     try {
                         Place.transaction(data).executeWithoutResult(status -> {
+                            if (database == RealDatabase.POSTGRESQL) {
+                                jdbc.execute("set local deadlock_timeout = 10");
+                            }
                             sell();
                             fire(reserved, "reserve");
                             await(bothHaveOne);
@@ -128,7 +131,7 @@ class GivenUpTransactionTests {
                     switch (database) {
                         case H2 -> "set lock_timeout 10";
                         case POSTGRESQL -> "set lock_timeout = 10";
-                        default -> "set innodb_lock_wait_timeout = 1";
+                        default -> "set innodb_lock_wait_timeout = 0";
                     });
             SharedStates others = new SharedStates(managers, new JdbcStateStore(impatient));
 

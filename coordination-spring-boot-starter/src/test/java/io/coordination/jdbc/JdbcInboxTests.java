@@ -2,6 +2,7 @@ package io.coordination.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.coordination.ProcessId;
 import io.coordination.causal.Inbox.Handling;
@@ -9,6 +10,7 @@ import io.coordination.causal.MessageId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -127,6 +129,8 @@ class JdbcInboxTests {
             handling.await();
             Future<Boolean> later =
                     threads.submit(() -> inboxOf(node).handleOnce(BOARD, message(1), handledByLater::incrementAndGet));
+            await().until(() -> later.isDone() || waitingStatements() > 0);
+            assertThat(later).isNotDone();
             go.countDown();
 
             assertThat(earlier.get()).isTrue();
@@ -177,6 +181,19 @@ class JdbcInboxTests {
         assertThat(jdbc.queryForList(
                         "select sender from coordination_inbox where receiver = ?", String.class, node + "2"))
                 .containsExactly("box-b/17");
+    }
+
+    private int waitingStatements() {
+        String sql = switch (database) {
+            case H2 ->
+                "select count(*) from information_schema.sessions where session_id <> session_id()"
+                        + " and executing_statement like '%coordination_inbox%'";
+            case POSTGRESQL -> "select count(*) from pg_locks where not granted";
+            case MARIADB ->
+                "select variable_value from information_schema.global_status"
+                        + " where variable_name = 'INNODB_ROW_LOCK_CURRENT_WAITS'";
+        };
+        return Objects.requireNonNull(jdbc.queryForObject(sql, Integer.class));
     }
 
     private JdbcInbox inboxOf(String receiver) {

@@ -24,6 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
 
 /** By the real clock of each database. */
 @ParameterizedClass
@@ -61,17 +65,19 @@ class JdbcLeaseStoreTests {
 
     @Test
     void anOldTransactionOfTheCallerChangesNothing() throws Exception {
-        try (Connection transaction = pool.getConnection()) {
-            transaction.setAutoCommit(false);
-            long begun = now(transaction);
-            while (micros() < begun + 200_000) {
+        JdbcTransactionManager transactions = new JdbcTransactionManager(pool);
+        TransactionStatus transaction = transactions.getTransaction(TransactionDefinition.withDefaults());
+        try {
+            long begun = now(DataSourceUtils.getConnection(pool));
+            while (micros() < begun + 20_000) {
                 Thread.onSpinWait();
             }
 
             AcquireAnswer.Granted granted = (AcquireAnswer.Granted) store.acquire(request());
 
-            assertThat(granted.tokenBase()).isGreaterThanOrEqualTo(begun + 200_000 - 1_000);
-            transaction.rollback();
+            assertThat(granted.tokenBase()).isGreaterThanOrEqualTo(begun + 20_000 - 1_000);
+        } finally {
+            transactions.rollback(transaction);
         }
         assertThat(store.acquire(request()))
                 .as("it is held although the transaction was rolled back")
