@@ -103,27 +103,27 @@ class RedisLeaseStoreTests {
     @Test
     void aRestartCostsWhatIsHeldAndAllIsWellAfterwards() throws Exception {
         SystemTimeSource time = new SystemTimeSource();
-        LockOptions options =
-                LockOptions.defaults().withLease(Duration.ofSeconds(2)).withWaitAtMost(Duration.ofMillis(500));
+        LockOptions patient = LockOptions.defaults().withWaitAtMost(Duration.ofSeconds(60));
         try (ThreadedLeaseStore store = new ThreadedLeaseStore(
                         new RedisLeaseStore(connections, "test", 0),
                         "test",
-                        Duration.ofSeconds(1),
+                        Duration.ofMillis(300),
                         time,
                         new SystemScheduler(time));
                 DistributedLockManager locks =
                         new LockManagerBuilder().store(store).timeSource(time).build()) {
-            Lease lease = locks.acquire(SEAT, options);
+            Lease lease = locks.acquire(SEAT, patient.withLease(Duration.ofMillis(500)));
             server.stop();
             Awaitility.await().until(() -> lease.state() == LeaseState.LOST);
             assertThatExceptionOfType(LockNotAcquiredException.class)
-                    .isThrownBy(() -> locks.acquire(SEAT, options))
+                    .isThrownBy(() -> locks.acquire(
+                            SEAT, patient.withLease(Duration.ofMillis(500)).withWaitAtMost(Duration.ofMillis(100))))
                     .satisfies(refused ->
                             assertThat(refused.reason()).isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE));
 
             server.start();
 
-            try (Lease next = locks.acquire(SEAT, options.withWaitAtMost(Duration.ofSeconds(60)))) {
+            try (Lease next = locks.acquire(SEAT, patient)) {
                 assertThat(next.token()).isGreaterThan(lease.token());
             }
         }

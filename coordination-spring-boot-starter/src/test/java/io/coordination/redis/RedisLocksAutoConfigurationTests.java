@@ -32,6 +32,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
+import org.springframework.data.redis.connection.jedis.JedisClientConfiguration;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
@@ -48,7 +49,13 @@ class RedisLocksAutoConfigurationTests {
     static Stream<Supplier<RedisConnectionFactory>> clients() {
         RedisStandaloneConfiguration redis = new RedisStandaloneConfiguration(
                 "localhost", RealRedis.connections().getPort());
-        return Stream.of(() -> new LettuceConnectionFactory(redis), () -> new JedisConnectionFactory(redis));
+        // By default Jedis gives up after two seconds
+        JedisClientConfiguration patient = JedisClientConfiguration.builder()
+                .connectTimeout(Duration.ofMinutes(1))
+                .readTimeout(Duration.ofMinutes(1))
+                .usePooling()
+                .build();
+        return Stream.of(() -> new LettuceConnectionFactory(redis), () -> new JedisConnectionFactory(redis, patient));
     }
 
     @ParameterizedTest

@@ -2,10 +2,12 @@ package io.coordination.redis;
 
 import io.coordination.state.SharedStateStore;
 import io.coordination.test.SharedStateStoreContract;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
+import org.springframework.data.redis.connection.jedis.JedisClientConfiguration;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 
 /** With both clients of Spring Data Redis. */
@@ -13,8 +15,15 @@ import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 @ValueSource(booleans = {false, true})
 class RedisStateStoreContractTests extends SharedStateStoreContract {
 
-    private static final JedisConnectionFactory JEDIS = new JedisConnectionFactory(new RedisStandaloneConfiguration(
-            "localhost", RealRedis.connections().getPort()));
+    private static final JedisConnectionFactory JEDIS = new JedisConnectionFactory(
+            new RedisStandaloneConfiguration(
+                    "localhost", RealRedis.connections().getPort()),
+            // By default Jedis gives up after two seconds
+            JedisClientConfiguration.builder()
+                    .connectTimeout(Duration.ofMinutes(1))
+                    .readTimeout(Duration.ofMinutes(1))
+                    .usePooling()
+                    .build());
 
     private final boolean isJedis;
 
