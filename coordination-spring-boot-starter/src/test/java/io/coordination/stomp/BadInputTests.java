@@ -90,7 +90,10 @@ class BadInputTests {
             try (Socket socket = new Socket("localhost", hub.transport.port())) {
                 socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
                 String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-                assertThat(answer).doesNotContainIgnoringCase("tomcat").doesNotContain("<html");
+                assertThat(answer)
+                        .containsPattern("^HTTP/1.1 40[04] ")
+                        .doesNotContainIgnoringCase("tomcat")
+                        .doesNotContain("<html");
             }
         }
     }
@@ -158,7 +161,7 @@ class BadInputTests {
             client.send("SEND\ndestination:/coordination/x\ncontent-length:100\n\nhalf");
         }
         TestEnd end = hub.nextEnd();
-        assertThat(end.end()).isNotEmpty();
+        assertThat(end.end()).startsWith("the connection broke");
         assertThat(end.complaints).isEmpty();
     }
 
@@ -172,8 +175,7 @@ class BadInputTests {
                 OutputStream out = socket.getOutputStream();
                 out.write(garbage);
                 out.flush();
-                socket.shutdownOutput();
-                assertThat(hub.nextEnd().end()).isNotEmpty();
+                assertThat(hub.nextEnd().end()).startsWith("the other end breaks the rules of WebSockets");
             }
         }
     }
@@ -235,14 +237,11 @@ class BadInputTests {
         try (StuckClient client = new StuckClient(hub.transport.port())) {
             String many = ("SEND\ndestination:/coordination/x\nreceipt:" + "r".repeat(120) + "\n\n\0").repeat(300);
             TestEnd end = hub.nextEnd();
-            try {
-                while (!end.end.isDone()) {
-                    client.send(many);
-                }
-            } catch (IOException e) {
-                assertThat(end.end()).isNotEmpty();
+            while (end.complaints.isEmpty()) {
+                client.send(many);
             }
             assertThat(end.complaint().cause()).isEqualTo(Cause.TOO_MANY);
+            end.end();
         }
     }
 }

@@ -139,7 +139,7 @@ class ConversationTests {
         frames.add(new Frame.Message(0, new Destination("d"), Body.of(new byte[Body.LONGEST])));
         frames.add(new Frame.Ping(1));
         List<MessagePacker.Packed> messages = new MessagePacker(dialer).pack(frames, false);
-        assertThat(messages).hasSizeLessThan(8);
+        assertThat(messages).hasSize(6);
         assertThat(messages.subList(0, messages.size() - 2))
                 .allSatisfy(
                         message -> assertThat(message.bytes().remaining()).isLessThanOrEqualTo(Limits.MESSAGE_BYTES));

@@ -128,7 +128,7 @@ class DialerTests {
             TestEnd here = TestEnd.dialing();
             slow.dial(hub.address(), here);
 
-            assertThat(here.pipe()).isNotNull();
+            assertThat(here.pipe().remote()).isEqualTo(hub.door().toString());
             answers.countDown();
             assertThat(away.end()).contains("there is no host named box-");
         } finally {
@@ -337,7 +337,11 @@ class DialerTests {
             TestEnd end = dial(URI.create("ws://localhost:" + server.getLocalPort()));
             try (Socket silent = server.accept()) {
                 assertThat(end.end()).contains("did not answer within 5 s");
-                assertThat(silent.isConnected()).isTrue();
+                silent.setSoTimeout(20_000);
+                assertThat(silent.getInputStream().readAllBytes())
+                        .as("all that came before the dialer closed the socket")
+                        .asString(StandardCharsets.US_ASCII)
+                        .startsWith("GET /coordination ");
             }
         }
     }

@@ -13,6 +13,7 @@ final class Hearing implements Conversation.Listener {
     final List<Frame> frames = new ArrayList<>();
     final List<StompFrame> replies = new ArrayList<>();
     final List<String> complaints = new ArrayList<>();
+    final List<Duration> beats = new ArrayList<>();
     private final FrameReader reader;
 
     Hearing(Conversation conversation) {
@@ -39,7 +40,9 @@ final class Hearing implements Conversation.Listener {
     }
 
     @Override
-    public void beat(Duration interval) {}
+    public void beat(Duration interval) {
+        beats.add(interval);
+    }
 
     @Override
     public void disconnected() {}

@@ -6,6 +6,7 @@ import io.coordination.channel.Cause;
 import io.coordination.channel.Frame;
 import io.coordination.stomp.RawClient.Arrived;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -347,14 +348,21 @@ class HubConformanceTests {
 
     @Test
     void heartBeatsAreSentToWhoeverAsksForThem() {
+        String connect = "CONNECT\naccept-version:1.2\nhost:x\nheart-beat:10,1\n\n\0";
+        Hearing hearing = new Hearing(new HubConversation());
+        hearing.read(connect.getBytes(StandardCharsets.UTF_8));
+        assertThat(hearing.beats).containsExactly(Limits.SHORTEST_HEART_BEAT);
+
         try (RawClient client = new RawClient(hub.door())) {
-            assertThat(client.send("CONNECT\naccept-version:1.2\nhost:x\nheart-beat:10,1\n\n\0")
-                            .next()
-                            .headers())
+            assertThat(client.send(connect).next().headers())
                     .as("not more often than is allowed")
                     .containsEntry("heart-beat", Limits.SHORTEST_HEART_BEAT.toMillis() + ",0");
-            assertThat(client.next().content()).isEqualTo("\n");
-            assertThat(client.next().content()).isEqualTo("\n");
+
+            // The shortest interval that a client can ask for takes seconds
+            ((StompPipe) hub.nextEnd().pipe()).beat(Duration.ofMillis(10));
+            for (int i = 0; i < 3; i++) {
+                assertThat(client.next().content()).isEqualTo("\n");
+            }
         }
     }
 

@@ -119,7 +119,7 @@ class NeighbourTests {
             }
             end.pipe().close();
             assertThat(end.end()).isEqualTo("closed here");
-            assertThat(stuck.isConnected()).isTrue();
+            assertThat(stuck.readToTheEnd()).isLessThan(400L * Body.LONGEST);
             TestEnd other = TestEnd.dialing();
             hub.transport.dial(hub.address(), other);
             other.pipe();

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.messaging.converter.SimpleMessageConverter;
+import org.springframework.messaging.simp.stomp.ConnectionLostException;
 import org.springframework.messaging.simp.stomp.StompFrameHandler;
 import org.springframework.messaging.simp.stomp.StompHeaders;
 import org.springframework.messaging.simp.stomp.StompSession;
@@ -153,12 +154,12 @@ class SpringClientTests {
         Arrived error = handler.next();
         assertThat(error.headers().getFirst("message")).contains("NACK is not understood");
         assertThat(hub.nextEnd().complaint().cause()).isEqualTo(Cause.MALFORMED);
-        assertThat(handler.broken.get(20, TimeUnit.SECONDS)).isNotNull();
+        assertThat(handler.broken.get(20, TimeUnit.SECONDS)).isInstanceOf(ConnectionLostException.class);
     }
 
     @Test
     void itTakesItsLeave() {
         session.disconnect();
-        assertThat(hub.nextEnd().end()).isNotEmpty();
+        assertThat(hub.nextEnd().end()).isEqualTo("the other end took its leave");
     }
 }

@@ -3,6 +3,7 @@ package io.coordination.stomp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -52,8 +53,10 @@ final class StuckClient implements AutoCloseable {
         socket.getOutputStream().write(message.array());
     }
 
-    boolean isConnected() {
-        return socket.isConnected();
+    /** Reads until the hub has closed the socket, and returns the number of bytes. */
+    long readToTheEnd() throws IOException {
+        socket.setSoTimeout(20_000);
+        return socket.getInputStream().transferTo(OutputStream.nullOutputStream());
     }
 
     @Override
