@@ -1,11 +1,11 @@
 package io.coordination.neighbour;
 
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
-import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockOptions;
+import io.coordination.lock.LockStatus;
 import io.coordination.lock.Resource;
 import io.coordination.peer.PeerLeaseStore;
 import io.coordination.peer.PeerState;
@@ -17,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
@@ -27,7 +28,7 @@ import org.springframework.context.annotation.Configuration;
 /** An application of a certain kind and a plain one, both of which vote. All tests share the plain one. */
 final class Cluster implements AutoCloseable {
 
-    private static final LockOptions ONCE = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
+    private static final Resource LOCK = Resource.named("neighbour");
 
     private static final Ports FREE = new Ports(ProcessHandle.current().pid());
     private static final int APP_PORT = FREE.next();
@@ -50,10 +51,20 @@ final class Cluster implements AutoCloseable {
     void assertThatLocksHold() throws InterruptedException {
         for (ConfigurableApplicationContext holder : List.of(app, PLAIN)) {
             ConfigurableApplicationContext other = holder == app ? PLAIN : app;
-            try (Lease lease = locks(holder).acquire(Resource.named("neighbour"))) {
-                assertThatExceptionOfType(LockNotAcquiredException.class)
-                        .isThrownBy(() -> locks(other).acquire(Resource.named("neighbour"), ONCE));
+            Lease lease = locks(holder).acquire(LOCK);
+            CompletableFuture<Lease> waiting = locks(other).acquireAsync(LOCK, LockOptions.defaults());
+            try (lease) {
+                Awaitility.await("the other instance is told that the lock is held")
+                        .pollInterval(Duration.ofMillis(5))
+                        .until(() -> locks(other)
+                                .status(LOCK)
+                                .map(LockStatus::heldElsewhere)
+                                .isPresent());
+                assertThat(waiting).isNotDone();
                 lease.ensureHeld();
+            }
+            try (Lease next = waiting.join()) {
+                assertThat(next.token()).isGreaterThan(lease.token());
             }
         }
     }

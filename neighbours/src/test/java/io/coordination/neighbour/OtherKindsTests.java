@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.channel.MemberChange;
 import io.coordination.channel.MemberState;
+import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.operation.Operation;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -48,6 +50,15 @@ class OtherKindsTests {
         try (Cluster cluster =
                 new Cluster(Listening.class, WebApplicationType.NONE, "--spring.threads.virtual.enabled=true")) {
             cluster.assertThatLocksHold();
+
+            String thread = cluster.app
+                    .getBean(AtomicOperationExecutor.class)
+                    .submit(Operation.of(
+                            "look", context -> Thread.currentThread().toString()))
+                    .result()
+                    .get();
+            // Spring Boot ignores the setting before Java 21
+            assertThat(thread).startsWith(Runtime.version().feature() >= 21 ? "VirtualThread[" : "Thread[");
         }
     }
 
