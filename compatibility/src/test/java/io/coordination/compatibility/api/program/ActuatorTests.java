@@ -1,6 +1,8 @@
 package io.coordination.compatibility.api.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.awaitility.Awaitility.await;
 
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.lock.DistributedLockManager;
@@ -276,7 +278,7 @@ class ActuatorTests {
             @Autowired OperationTotals totals,
             @Autowired MessageHistory messages)
             throws InterruptedException {
-        locks.acquire(Resource.of("seat", "C-3"));
+        Lease lease = locks.acquire(Resource.of("seat", "C-3"));
 
         LockReleaseEndpoint.Released released = release.release("seat", "C-3", SecurityContext.NONE);
 
@@ -289,13 +291,26 @@ class ActuatorTests {
                         released.token(),
                         released.outcome()));
         assertThat(released.released()).isTrue();
+        assertThat(released.name() + " " + released.key() + " " + released.token())
+                .isEqualTo("seat C-3 " + lease.token());
+        await().untilAsserted(() -> assertThat(ended.newestFirst())
+                .filteredOn(each -> each.resource().equals(lease.resource()))
+                .extracting(each -> each.token() + " " + each.loss())
+                .containsExactly(lease.token() + " REVOKED"));
         assertThat(ended.lost()).isPositive().isLessThanOrEqualTo(ended.ended());
-        assertThat(ended.newestFirst()).isNotEmpty();
+
         tickets.purchase("C-3", "ada");
-        assertThat(operations.newestFirst()).isNotEmpty();
+        long rollbacks = totals.rollbacks();
+        assertThatIllegalArgumentException().isThrownBy(() -> tickets.purchase("C-4", "nobody"));
+        await().untilAsserted(() -> {
+            assertThat(operations.newestFirst())
+                    .extracting(row -> row.id() + " " + row.outcome())
+                    .contains("purchase:C-3 succeeded", "purchase:C-4 failed");
+            assertThat(totals.rollbacks()).isGreaterThan(rollbacks);
+        });
         assertThat(totals.ended(OperationOutcome.SUCCEEDED)).isPositive();
         assertThat(totals.rejected() + totals.stalls()).isZero();
-        assertThat(totals.rollbacks()).isGreaterThanOrEqualTo(totals.failedRollbacks());
+        assertThat(totals.failedRollbacks()).isZero();
         assertThat(messages.deadLetters()).isEmpty();
         assertThat(messages.skipped()).isEmpty();
     }

@@ -29,6 +29,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Instances that talk to each other, and bytes that an application writes and reads itself. */
@@ -86,11 +88,12 @@ class ChannelsTests {
         assertThat(counts.opened()).isOne();
         assertThat(counts.refused(Cause.ORIGIN)).isOne();
         assertThat(counts.dropped(Lane.DATA)).isZero();
-        assertThat(counts.dialFailures()).isGreaterThanOrEqualTo(0);
+        assertThat(counts.dialFailures()).isZero();
 
         two.close();
         cluster.time.advance(Duration.ofSeconds(5));
         assertThat(one.members()).extracting(Member::state).contains(MemberState.GONE);
+        assertThat(one.counts().dialFailures()).isPositive();
         one.close();
     }
 
@@ -105,7 +108,8 @@ class ChannelsTests {
     void framesTravelThroughPipes() {
         Greeting greeting = Greeting.of(Map.of("node", "one"));
         Body body = Body.of(new byte[] {1, 2});
-        assertThat(body.length()).isEqualTo(2).isLessThan(Body.LONGEST);
+        assertThat(body.length()).isEqualTo(2);
+        assertThat(Body.of(new byte[Body.LONGEST]).length()).isEqualTo(Body.LONGEST);
         assertThat(greeting).isEqualTo(new Greeting(greeting.fields()));
         List<Frame> frames = List.of(
                 new Frame.Hello(greeting),
@@ -250,8 +254,14 @@ class ChannelsTests {
                 .isThrownBy(() -> {
                     throw new LinkException("The port is in use.", new MalformedMessageException("no greeting"));
                 })
-                .withMessage("The port is in use.");
-        assertThat("x".repeat(Greeting.LONGEST_FIELD)).hasSizeGreaterThan(Greeting.MOST_FIELDS);
+                .withMessage("The port is in use.")
+                .havingCause()
+                .isInstanceOf(MalformedMessageException.class)
+                .withMessage("no greeting");
+        Map<String, String> largest = IntStream.range(0, Greeting.MOST_FIELDS)
+                .boxed()
+                .collect(Collectors.toMap(String::valueOf, field -> "x".repeat(Greeting.LONGEST_FIELD)));
+        assertThat(Greeting.of(largest).fields()).isEqualTo(largest);
         assertThat(List.of(Cause.values()))
                 .contains(
                         Cause.MALFORMED,

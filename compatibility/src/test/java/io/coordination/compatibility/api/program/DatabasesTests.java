@@ -96,7 +96,9 @@ class DatabasesTests {
                 .isFalse();
         inbox.forget(message.sender());
 
-        assertThat(handled).containsExactly("sold");
+        assertThat(same.handleOnce("board", message, () -> handled.add("forgotten")))
+                .isTrue();
+        assertThat(handled).containsExactly("sold", "forgotten");
     }
 
     @Nested

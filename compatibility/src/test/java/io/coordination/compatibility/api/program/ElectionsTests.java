@@ -175,7 +175,14 @@ class ElectionsTests {
                         settings.preference(),
                         settings.window(),
                         settings.lease(),
-                        settings.stopWithin()));
+                        settings.stopWithin()))
+                .isEqualTo(new GroupSettings(
+                        GroupSettings.HIGHEST_PRIORITY,
+                        false,
+                        GroupSettings.Preference.PRIORITY,
+                        Duration.ofSeconds(1),
+                        Duration.ofSeconds(20),
+                        Duration.ofSeconds(3)));
         assertThat(List.of(Phase.values()))
                 .contains(
                         Phase.FOLLOWER,

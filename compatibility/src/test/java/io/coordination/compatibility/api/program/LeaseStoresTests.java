@@ -50,7 +50,7 @@ class LeaseStoresTests {
     private static final Resource SEAT = Resource.of("seat", "A-12");
     private static final ProcessId SELF = new ProcessId("box", 1);
     private static final LockOptions BRIEF =
-            LockOptions.defaults().withLease(Duration.ofSeconds(1)).withWaitAtMost(Duration.ZERO);
+            LockOptions.defaults().withLease(Duration.ofSeconds(20)).withWaitAtMost(Duration.ZERO);
 
     private final VirtualTime time = new VirtualTime();
 
@@ -274,8 +274,9 @@ class LeaseStoresTests {
             if (highest.join().value() > 6) {
                 throw new StaleTokenException(SEAT, new FencingToken(6));
             }
+            throw new AssertionError("The token is stale.");
         } catch (CoordinationException stale) {
-            assertThat(stale).hasMessageContaining("6");
+            assertThat(stale).hasMessageContaining(SEAT + " with token 6 was refused");
         }
     }
 

@@ -174,7 +174,16 @@ class LocksTests {
                         options.maximumHold(),
                         options.onLost(),
                         options.renew(),
-                        options.minimumHold()));
+                        options.minimumHold()))
+                .isEqualTo(new LockOptions(
+                        Duration.ofSeconds(1),
+                        Duration.ofSeconds(2),
+                        Duration.ofSeconds(3),
+                        4,
+                        LockOptions.LONGEST,
+                        OnLost.INTERRUPT,
+                        false,
+                        Duration.ofSeconds(5)));
     }
 
     @Test

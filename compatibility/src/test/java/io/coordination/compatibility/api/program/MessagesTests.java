@@ -218,6 +218,8 @@ class MessagesTests {
                         letter.attempts(),
                         letter.cause()));
         assertThat(letter.cause()).hasMessage("no such seat");
+        assertThat(letter.id().sender()).isEqualTo(Cluster.ONE);
+        assertThat(letter.attempts()).isOne();
         assertThat(journal.lines).contains("dead letter of seats");
     }
 
@@ -254,15 +256,20 @@ class MessagesTests {
                 .withPatience(SECOND);
         assertThat(settings)
                 .isEqualTo(new MessageSettings(
-                        settings.window(), settings.unhandledBytes(), settings.bufferedBytes(), settings.patience()));
+                        settings.window(), settings.unhandledBytes(), settings.bufferedBytes(), settings.patience()))
+                .isEqualTo(new MessageSettings(
+                        MessageSettings.SMALLEST_WINDOW,
+                        MessageSettings.LARGEST_PAYLOAD * 10L,
+                        MessageSettings.LARGEST_PAYLOAD * 20L,
+                        SECOND));
         assertThat(settings.withWindow(MessageSettings.LARGEST_WINDOW)).isNotEqualTo(settings);
 
         assertThat(PublishOptions.defaults())
                 .isEqualTo(new PublishOptions(Guarantee.ACCEPTED, Duration.ofSeconds(5), Duration.ofSeconds(30)));
         PublishOptions delivered = PublishOptions.defaults().withGuarantee(Guarantee.DELIVERED);
         assertThat(delivered)
-                .isEqualTo(
-                        new PublishOptions(delivered.guarantee(), delivered.waitAtMost(), delivered.confirmWithin()));
+                .isEqualTo(new PublishOptions(delivered.guarantee(), delivered.waitAtMost(), delivered.confirmWithin()))
+                .isEqualTo(new PublishOptions(Guarantee.DELIVERED, Duration.ofSeconds(5), Duration.ofSeconds(30)));
 
         assertThat(SubscriberOptions.defaults())
                 .isEqualTo(new SubscriberOptions(
@@ -278,7 +285,14 @@ class MessagesTests {
                         options.firstBackoff(),
                         options.longestBackoff(),
                         options.timeout(),
-                        options.inbox()));
+                        options.inbox()))
+                .isEqualTo(new SubscriberOptions(
+                        SubscriberOptions.MOST_AT_ONCE,
+                        5,
+                        SECOND,
+                        SECOND.multipliedBy(2),
+                        SECOND.multipliedBy(3),
+                        null));
 
         Subscriber<String> subscriber = Subscriber.of("seats", String.class, message -> {});
         assertThat(subscriber)

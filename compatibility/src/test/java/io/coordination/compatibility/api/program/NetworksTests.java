@@ -24,6 +24,12 @@ class NetworksTests {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Wire wire = new Wire(0, server.getLocalPort())) {
             wire.cut();
+            try (Socket refused = new Socket(InetAddress.getLoopbackAddress(), wire.port())) {
+                refused.setSoTimeout(20_000);
+                assertThat(refused.getInputStream().read())
+                        .as("the end of the stream")
+                        .isEqualTo(-1);
+            }
             wire.silence(true, false);
             wire.heal();
             try (Socket client = new Socket(InetAddress.getLoopbackAddress(), wire.port());
@@ -65,6 +71,8 @@ class NetworksTests {
         } catch (SimulationViolation violation) {
             throw new AssertionError(simulation.trace(), violation);
         }
-        assertThat(simulation.counts()).containsKey("messages");
+        PeerSimulation again = new PeerSimulation(1, false);
+        again.run();
+        assertThat(simulation.counts()).containsKey("messages").isEqualTo(again.counts());
     }
 }

@@ -100,7 +100,10 @@ class OperationExecutorsTests {
                             status.ran(),
                             status.waitsFor(),
                             status.thread()));
-            assertThat(status.waitsFor()).hasSizeLessThan(OperationStatus.MOST_SHOWN);
+            assertThat(status.id() + " " + status.name() + " " + status.state()).isEqualTo("17 sell RUNNING");
+            assertThat(status.waitsFor())
+                    .hasSizeLessThan(OperationStatus.MOST_SHOWN)
+                    .isEmpty();
             OperationCounts counts = operations.counts();
             assertThat(counts)
                     .isEqualTo(new OperationCounts(
@@ -111,6 +114,7 @@ class OperationExecutorsTests {
                             counts.blocked(),
                             counts.remaining(),
                             counts.remembered()));
+            assertThat(counts.running()).isOne();
             leave.countDown();
             sale.settled().get();
         }
@@ -160,7 +164,20 @@ class OperationExecutorsTests {
                         options.retryBackoff(),
                         options.rollbackTimeout(),
                         options.rollbackAttempts(),
-                        options.whenDuplicate()));
+                        options.whenDuplicate()))
+                .isEqualTo(new OperationOptions(
+                        Priority.CRITICAL,
+                        OperationOptions.LONGEST,
+                        Duration.ofSeconds(1),
+                        Duration.ofSeconds(2),
+                        false,
+                        Duration.ofSeconds(3),
+                        OnAbandoned.RELEASE_SLOT,
+                        4,
+                        Duration.ofSeconds(5),
+                        Duration.ofSeconds(6),
+                        7,
+                        WhenDuplicate.JOIN));
     }
 
     @Test

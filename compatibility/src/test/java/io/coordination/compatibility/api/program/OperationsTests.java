@@ -167,7 +167,9 @@ class OperationsTests {
         assertThat(dependency.requirement())
                 .isEqualTo(Dependency.Requirement.SUCCEEDED)
                 .isNotEqualTo(Dependency.Requirement.COMPLETED);
-        assertThat(last.dependencies()).hasSizeLessThan(Operation.MOST_DEPENDENCIES);
+        assertThat(last.dependencies())
+                .hasSizeLessThan(Operation.MOST_DEPENDENCIES)
+                .containsExactly(Dependency.onSuccessOf("a"));
     }
 
     @Test

@@ -55,8 +55,13 @@ class OtherInstanceTests {
         }
         other.leads("expiry");
         other.stepsDown("expiry");
+        Resource free = Resource.named("report");
         other.disconnects();
-        assertThatExceptionOfType(LockNotAcquiredException.class).isThrownBy(() -> locks.acquire(SEAT));
+        assertThatExceptionOfType(LockNotAcquiredException.class)
+                .isThrownBy(() -> locks.acquire(free))
+                .satisfies(
+                        away -> assertThat(away.reason()).isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE));
         other.reconnects();
+        locks.run(free, lease -> other.assertLocked("report"));
     }
 }

@@ -86,7 +86,7 @@ class PeerLeasesTests {
         one.acquire(request(Cluster.ONE), answers::add);
         cluster.time.advance(Duration.ofSeconds(1));
 
-        assertThat(answers).hasOnlyElementsOfType(AcquireAnswer.Granted.class);
+        assertThat(answers).singleElement().isInstanceOf(AcquireAnswer.Granted.class);
         assertThat(one.state()).isEqualTo(PeerState.READY);
         assertThat(one.refusals()).isEmpty();
         assertThat(one.claims()).isOne();

@@ -62,6 +62,9 @@ class PropertiesTests {
             assertThat(locks)
                     .isEqualTo(new ConfiguredLocks(copy(locks.all()), each(locks.names(), PropertiesTests::copy)));
             assertThat(locks.namedOptions()).containsOnlyKeys("seat");
+            assertThat(locks.namedOptions().get("seat").lease()).hasSeconds(5);
+            assertThat(properties.messages().topics().get("seats").attempts()).isEqualTo(7);
+            assertThat(properties.election().groups().get("expiry").priority()).isOne();
         });
     }
 

@@ -2,6 +2,7 @@ package io.coordination.compatibility.api.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.coordination.channel.Transport;
 import io.coordination.lock.AcquireAnswer;
@@ -170,7 +171,9 @@ class StoreContractsTests {
         assertThat(store.renewals()).isZero();
         assertThat(store.releases()).isPositive();
         assertThat(FaultyStore.Fault.valueOf("THROWS")).isNotEqualTo(FaultyStore.Fault.SILENT);
-        assertThat(FaultyStore.Fault.THROWS).isNotNull();
+        store.onRelease(FaultyStore.Fault.THROWS);
+        assertThatIllegalStateException()
+                .isThrownBy(() -> store.release(Resource.named("seat"), new Ticket(1, Cluster.ONE), answer -> {}));
     }
 
     @Test

@@ -67,6 +67,7 @@ class VectorClocksTests {
         assertThat(clock.without("b").compare(clock)).isEqualTo(ClockOrder.BEFORE);
         assertThat(clock.with("a", 9).compare(clock))
                 .isEqualTo(ClockOrder.AFTER.reversed().reversed());
+        assertThat(ClockOrder.AFTER.reversed()).isEqualTo(ClockOrder.BEFORE);
         assertThat(clock.compare(clock)).isEqualTo(ClockOrder.EQUAL);
         assertThat(clock.without("a").compare(clock.without("b"))).isEqualTo(ClockOrder.CONCURRENT);
         assertThat(VectorClock.empty()
