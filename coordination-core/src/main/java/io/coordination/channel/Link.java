@@ -166,7 +166,7 @@ final class Link {
 
     void goodbye(String reason) {
         if (state != LinkState.CLOSED) {
-            List<Frame> last = out.control();
+            List<Frame> last = out.last();
             end(null, reason, true);
             last.forEach(out::say);
             out.say(new Frame.Refused(reason));

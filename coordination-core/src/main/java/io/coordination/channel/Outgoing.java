@@ -38,9 +38,18 @@ final class Outgoing {
         controlBytes += size(frame);
     }
 
-    /** The control that waits. */
-    List<Frame> control() {
-        return List.copyOf(control);
+    /** The frames to send before a goodbye: the control that waits, and as much data as the window has room for. */
+    List<Frame> last() {
+        List<Frame> last = new ArrayList<>(control);
+        int bytes = underWayBytes;
+        for (Frame.Message message : data) {
+            bytes += size(message);
+            if (bytes > LinkLimits.WINDOW_BYTES) {
+                break;
+            }
+            last.add(message);
+        }
+        return last;
     }
 
     void clear() {

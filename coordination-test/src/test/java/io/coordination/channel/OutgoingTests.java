@@ -7,23 +7,48 @@ import io.coordination.channel.Frame.Ping;
 import io.coordination.channel.Frame.Pong;
 import io.coordination.time.Moment;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class OutgoingTests {
 
     private static final Moment START = new Moment(0, 0);
 
-    /** Whoever pings and does not read makes nothing grow. */
-    @Test
-    void ofPingsAndPongsOnlyTheLatestWaits() {
-        Link dialer = link("a", "b");
-        Link acceptor = link("b", "");
+    private final Link dialer = link("a", "b");
+    private final Link acceptor = link("b", "");
+
+    @BeforeEach
+    void shakeHands() {
         for (int i = 0; i < 2; i++) {
             acceptor.received(dialer.next(), START);
             dialer.received(acceptor.next(), START);
         }
+    }
 
+    /** The last data tells the others that this process leaves. Without it they wait for the process, and so do their publishers. */
+    @Test
+    void dataThatWaitsLeavesBeforeTheGoodbyeAsFarAsTheWindowAllows() {
+        Destination messages = new Destination("messages");
+        for (int i = 0; i < 10; i++) {
+            dialer.offer(Lane.DATA, messages, Body.of(new byte[60_000]));
+        }
+
+        dialer.goodbye("it is shutting down.");
+
+        List<Frame> last = new ArrayList<>(dialer.next());
+        last.addAll(dialer.next());
+        assertThat(last)
+                .map(frame -> frame instanceof Frame.Message message
+                        ? "data " + message.number()
+                        : frame.getClass().getSimpleName())
+                .containsExactly("data 1", "data 2", "data 3", "data 4", "Refused");
+    }
+
+    /** Whoever pings and does not read makes nothing grow. */
+    @Test
+    void ofPingsAndPongsOnlyTheLatestWaits() {
         Moment now = START;
         for (int i = 1; i <= 100; i++) {
             now = new Moment(i * LinkLimits.PING_INTERVAL.toNanos(), i);
