@@ -210,10 +210,11 @@ class PeerSettingsTests {
         SpringApplication application = application();
         application
                 .run(
-                        member("box-a"),
-                        "--coordination.peers.members.box-b=ws://192.0.2.7:8090",
+                        // The smaller node id dials, so this instance sends nothing to the other machine
+                        "--coordination.peers.members.box-a=ws://192.0.2.7:8090",
+                        member("box-b"),
                         "--coordination.peers.members.box-c=ws://127.0.0.1:" + FreePort.find(),
-                        "--coordination.node-id=box-a",
+                        "--coordination.node-id=box-b",
                         "--coordination.peers.address=localhost",
                         SECRET)
                 .close();
