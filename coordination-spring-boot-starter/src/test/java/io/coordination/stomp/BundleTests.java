@@ -11,11 +11,13 @@ import io.coordination.channel.Frame.Acknowledged;
 import io.coordination.channel.Frame.Message;
 import io.coordination.channel.Frame.Ping;
 import io.coordination.channel.Frame.Proof;
+import io.coordination.channel.Greeting;
 import io.coordination.channel.WireWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +28,7 @@ class BundleTests {
     private static final Destination LEASES = new Destination("leases");
     private static final Destination MESSAGES = new Destination("messages");
 
-    /** What instances of this release say to each other: it does not change. */
+    /** What instances of release 0.2 say to each other: it does not change. */
     private static final String GOLDEN = "0207" // all up to 7 are taken
             + "00066c656173657302686f" // control for "leases"
             + "0101086d65737361676573026162" // data 1 for "messages"
@@ -44,6 +46,46 @@ class BundleTests {
                         .formatHex(Bundle.write(FRAMES, new WireWriter()).bytes()))
                 .isEqualTo(GOLDEN);
         assertThat(Bundle.read(Body.of(HexFormat.of().parseHex(GOLDEN)))).isEqualTo(FRAMES);
+    }
+
+    @Test
+    void bundlesAreAgreedOnAndFramedAsReleased() {
+        String subscribe = "SUBSCRIBE\nid:1\ndestination:/coordination/links/bundle\nack:client\n\n\0";
+        String agree =
+                "MESSAGE\ndestination:/coordination/links/bundle\nsubscription:1\nmessage-id:1\ncontent-length:0\n\n\0";
+        String body = new String(HexFormat.of().parseHex(GOLDEN), StandardCharsets.ISO_8859_1);
+        String fromDialer = "SEND\ndestination:/coordination/links/bundle\ncontent-length:33\n\n" + body + "\0";
+        String fromHub =
+                "MESSAGE\ndestination:/coordination/links/bundle\nsubscription:1\nmessage-id:2\ncontent-length:33\n\n"
+                        + body + "\0";
+        DialerConversation dialer = new DialerConversation("localhost");
+        HubConversation hub = new HubConversation();
+        Hearing atDialer = new Hearing(dialer);
+        Hearing atHub = new Hearing(hub);
+        atHub.read(written(dialer, new Frame.Hello(Greeting.of(Map.of())), new Proof("")));
+
+        atDialer.read(written(hub, new Accepted()));
+        atHub.read(subscribe.getBytes(StandardCharsets.ISO_8859_1));
+        atDialer.read((agree + fromHub).getBytes(StandardCharsets.ISO_8859_1));
+        atHub.read(fromDialer.getBytes(StandardCharsets.ISO_8859_1));
+
+        assertThat(List.of(
+                        StandardCharsets.ISO_8859_1
+                                .decode(StompCodec.write(atDialer.replies.get(0)))
+                                .toString(),
+                        StandardCharsets.ISO_8859_1
+                                .decode(StompCodec.write(atHub.replies.get(0)))
+                                .toString(),
+                        new String(written(dialer, FRAMES.toArray(Frame[]::new)), StandardCharsets.ISO_8859_1),
+                        new String(written(hub, FRAMES.toArray(Frame[]::new)), StandardCharsets.ISO_8859_1)))
+                .containsExactly(subscribe, agree, fromDialer, fromHub);
+        assertThat(atDialer.frames).endsWith(FRAMES.toArray(Frame[]::new));
+        assertThat(atHub.frames).endsWith(FRAMES.toArray(Frame[]::new));
+    }
+
+    private static byte[] written(Conversation conversation, Frame... frames) {
+        return Hearing.bytes(
+                new MessagePacker(conversation).pack(List.of(frames), false).get(0));
     }
 
     @Test

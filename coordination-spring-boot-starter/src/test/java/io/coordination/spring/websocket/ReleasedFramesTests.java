@@ -1,0 +1,175 @@
+package io.coordination.spring.websocket;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.ProcessId;
+import io.coordination.channel.Body;
+import io.coordination.channel.Channel;
+import io.coordination.channel.Destination;
+import io.coordination.channel.Lane;
+import io.coordination.channel.MalformedMessageException;
+import io.coordination.channel.Member;
+import io.coordination.channel.MemberChange;
+import io.coordination.channel.MemberState;
+import io.coordination.test.VirtualTime;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.springframework.messaging.Message;
+import org.springframework.messaging.MessageHeaders;
+import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
+import org.springframework.messaging.simp.SimpMessageType;
+import org.springframework.messaging.simp.user.SimpSubscription;
+import org.springframework.messaging.support.MessageBuilder;
+import org.springframework.util.AntPathMatcher;
+import org.springframework.util.MimeTypeUtils;
+import org.springframework.web.socket.messaging.DefaultSimpUserRegistry;
+import org.springframework.web.socket.messaging.SessionConnectedEvent;
+
+/** Frames and subscriptions of browsers, as instances of release 0.2 send them to each other. These bytes never change. */
+@Timeout(60)
+class ReleasedFramesTests {
+
+    private static final ProcessId OTHER = new ProcessId("box-b", 1);
+    private static final String FRAMES = "browser-frames";
+    private static final String SUBSCRIPTIONS = "browser-subscriptions";
+    private static final MessageHeaders HEADERS = new MessageHeaders(new TreeMap<>(Map.of(
+            "simpDestination",
+            "/topic/süd",
+            "contentType",
+            MimeTypeUtils.APPLICATION_JSON,
+            "seats",
+            12L,
+            "price",
+            9.5,
+            "paid",
+            true,
+            "nativeHeaders",
+            Map.of("team", List.of("red", "blue")))));
+
+    private final Link link = new Link();
+    private final BlockingQueue<Message<?>> atBroker = new LinkedBlockingQueue<>();
+    private final FrameForwarder frames = new FrameForwarder(link, atBroker::add);
+
+    @Test
+    void aFrameIsWrittenAndRead() throws Exception {
+        String released =
+                "007474035b315d00047465616d0372656400047465616d04626c75650305707269636503392e350404706169640474727565010b636f6e74656e7454797065106170706c69636174696f6e2f6a736f6e02057365617473023132010f73696d7044657374696e6174696f6e0b2f746f7069632f73c3bc64";
+        frames.start();
+
+        frames.forward(List.of(OTHER), "[1]".getBytes(UTF_8), HEADERS);
+        link.deliver(FRAMES, released);
+
+        assertThat(link.next(FRAMES)).isEqualTo(released);
+        Message<?> read = atBroker.take();
+        assertThat((byte[]) read.getPayload()).asString(UTF_8).isEqualTo("[1]");
+        Map<String, Object> expected = new HashMap<>(HEADERS);
+        expected.keySet().removeAll(List.of(MessageHeaders.ID, MessageHeaders.TIMESTAMP));
+        assertThat(read.getHeaders()).containsAllEntriesOf(expected);
+    }
+
+    @Test
+    void aLargeFrameIsWrittenAndReadInParts() throws Exception {
+        byte[] payload = new byte[61_440];
+        // Number of the frame, its length, length of the part; the frame begins with the length of its payload
+        List<String> released =
+                List.of("01" + "83e003" + "80e003" + "80e003" + "00".repeat(61_437), "01" + "83e003" + "03" + "000000");
+        frames.start();
+
+        frames.forward(List.of(OTHER), payload, new MessageHeaders(Map.of()));
+        for (String part : released) {
+            link.deliver(FRAMES, part);
+        }
+
+        assertThat(List.of(link.next(FRAMES), link.next(FRAMES))).isEqualTo(released);
+        assertThat(atBroker.take().getPayload()).isEqualTo(payload);
+    }
+
+    @Test
+    void subscriptionsAreWrittenAndRead() throws Exception {
+        String nothingYet = "0201";
+        String destination = "0400" + "0101" + "082f746f7069632f2a";
+        String session = "0600" + "0102" + "03616461" + "027331";
+        String withoutDestination = "0800" + "0001" + "082f746f7069632f2a";
+        String subscriptionOfSession = "0800" + "0104" + "03626f62" + "027332" + "0130" + "082f746f7069632f2a";
+        String sendAllAgain = "01";
+        DefaultSimpUserRegistry local = new DefaultSimpUserRegistry();
+        SpanningUserRegistry users = new SpanningUserRegistry(local, local);
+        Subscriptions subscriptions = new Subscriptions(link, users, new AntPathMatcher());
+        VirtualTime time = new VirtualTime();
+        subscriptions.start(time, time);
+
+        link.watcher.accept(new MemberChange(member(null, MemberState.GONE), member(OTHER, MemberState.UP)));
+        assertThat(link.next(SUBSCRIPTIONS)).isEqualTo(nothingYet);
+        subscriptions.subscribed("s1", "0", "/topic/*");
+        assertThat(link.next(SUBSCRIPTIONS)).isEqualTo(destination);
+        SimpMessageHeaderAccessor connected = SimpMessageHeaderAccessor.create(SimpMessageType.CONNECT_ACK);
+        connected.setSessionId("s1");
+        users.onApplicationEvent(new SessionConnectedEvent(
+                this, MessageBuilder.createMessage(new byte[0], connected.getMessageHeaders()), () -> "ada"));
+        assertThat(link.next(SUBSCRIPTIONS)).isEqualTo(session);
+        subscriptions.unsubscribed("s1", "0");
+        assertThat(link.next(SUBSCRIPTIONS)).isEqualTo(withoutDestination);
+
+        // The last batch repeats a number, which is a gap for the receiver
+        for (String batch : List.of(nothingYet, destination, session, subscriptionOfSession, withoutDestination)) {
+            link.deliver(SUBSCRIPTIONS, batch);
+        }
+        assertThat(link.next(SUBSCRIPTIONS)).isEqualTo(sendAllAgain);
+        assertThat(subscriptions.remote.subscribersOf("/topic/seats")).containsExactly(OTHER);
+        assertThat(users.findSubscriptions(any -> true))
+                .extracting(SimpSubscription::getDestination)
+                .containsExactly("/topic/*");
+    }
+
+    private static Member member(ProcessId process, MemberState state) {
+        return new Member(OTHER.nodeId(), process, state, null, null, null, null, null);
+    }
+
+    /** The end of the released instance, in hexadecimal. */
+    private static final class Link implements Channel {
+
+        private final Map<String, Receiver> receivers = new HashMap<>();
+        private final BlockingQueue<Map.Entry<String, Body>> sent = new LinkedBlockingQueue<>();
+        private Consumer<? super MemberChange> watcher;
+
+        void deliver(String destination, String hex) throws MalformedMessageException {
+            receivers.get(destination).received(OTHER, Body.of(HexFormat.of().parseHex(hex)));
+        }
+
+        String next(String destination) throws InterruptedException {
+            Map.Entry<String, Body> message = sent.take();
+            assertThat(message.getKey()).isEqualTo(destination);
+            return HexFormat.of().formatHex(message.getValue().bytes());
+        }
+
+        @Override
+        public boolean send(String node, Lane lane, Destination destination, Body body) {
+            return sent.add(Map.entry(destination.name(), body));
+        }
+
+        @Override
+        public void receive(Destination destination, Receiver receiver) {
+            receivers.put(destination.name(), receiver);
+        }
+
+        @Override
+        public Subscription watch(Consumer<? super MemberChange> value) {
+            watcher = value;
+            return () -> {};
+        }
+
+        @Override
+        public List<Member> members() {
+            return List.of(member(OTHER, MemberState.UP));
+        }
+    }
+}
