@@ -5,7 +5,7 @@
 
     <groupId>io.coordination</groupId>
     <artifactId>coordination-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.3.0</version>
     <packaging>pom</packaging>
 
     <name>Coordination</name>
@@ -22,10 +22,8 @@
         <module>coordination-core</module>
         <module>coordination-test</module>
         <module>coordination-spring-boot-starter</module>
-        <!-- These are built side by side, the longest one first -->
         <module>sample-app</module>
-        <module>compatibility</module>
-        <module>neighbours</module>
+        <module>tests</module>
         <module>benchmarks</module>
     </modules>
 
@@ -36,17 +34,20 @@
 
         <!-- Side by side, where tests use one thread each and share nothing that is slow to start -->
         <test.processes>1</test.processes>
+        <!-- The logs of tests are in target/surefire-reports -->
+        <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
         <!-- Most code in tests runs only a few times: the optimizing compiler would take more time than it saves.
-             Heap and metaspace start large: to grow them, a full collection stops the JVM for longer than a short lease lasts. -->
-        <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -Xmn128m -XX:MetaspaceSize=512m</argLine>
+             Heap and metaspace start large: to grow them, a full collection stops the JVM for longer than a short lease lasts.
+             Huge pages, which only Linux has, and unverified bytecode together save a tenth of the time. -->
+        <test.bytecode>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.bytecode>
+        <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms768m -Xmn256m -XX:MetaspaceSize=512m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${test.bytecode} -Dspring.backgroundpreinitializer.ignore=true</argLine>
 
         <maven.compiler.release>17</maven.compiler.release>
-        <released>181ea63</released>
-        <!-- Public in 181ea63 by oversight, and not promised. No other type is ever added here. -->
+        <!-- Public in 0.1 by oversight, and not promised. No other type is ever added here. -->
         <internal.types>io.coordination.peer.Envelope;io.coordination.peer.PeerMessage;io.coordination.peer.PeerWire;io.coordination.runtime.BriefSpin;io.coordination.runtime.InterruptibleThread;io.coordination.runtime.Observers;io.coordination.runtime.RunningBody;io.coordination.runtime.SecureNonces;io.coordination.runtime.Stepper</internal.types>
 
-        <!-- Within a type that is not public in 181ea63, so that no program can name them -->
-        <hidden.types>io.coordination.causal.SyncMessage$*;io.coordination.election.ElectionMessage$*;io.coordination.lock.Effect$*;io.coordination.operation.Admission$*;io.coordination.operation.Help$*;io.coordination.operation.Nesting$*;io.coordination.operation.Step$*;io.coordination.operation.Wait$*;io.coordination.operation.Work$*;io.coordination.spring.method.RollbackEnd$*;io.coordination.spring.method.SubscriptionLease$*;io.coordination.state.Keeper$*;io.coordination.stomp.Conversation$*</hidden.types>
+        <!-- Within a type that is not public in a release, so that no program can name them -->
+        <hidden.types>io.coordination.causal.SyncMessage$*;io.coordination.election.ElectionMessage$*;io.coordination.lock.Effect$*;io.coordination.operation.Admission$*;io.coordination.operation.Help$*;io.coordination.operation.Nesting$*;io.coordination.operation.Step$*;io.coordination.operation.Unblocking$*;io.coordination.operation.Wait$*;io.coordination.operation.Work$*;io.coordination.spring.method.RollbackEnd$*;io.coordination.spring.method.SubscriptionLease$*;io.coordination.state.Keeper$*;io.coordination.stomp.Conversation$*</hidden.types>
 
         <maven.compiler.parameters>true</maven.compiler.parameters>
 
@@ -293,24 +294,9 @@
                     <version>${maven-compiler-plugin.version}</version>
                     <configuration>
                         <showWarnings>true</showWarnings>
-                        <annotationProcessorPaths>
-                            <path>
-                                <groupId>com.google.errorprone</groupId>
-                                <artifactId>error_prone_core</artifactId>
-                                <version>${error-prone.version}</version>
-                            </path>
-                            <path>
-                                <groupId>com.uber.nullaway</groupId>
-                                <artifactId>nullaway</artifactId>
-                                <version>${nullaway.version}</version>
-                            </path>
-                        </annotationProcessorPaths>
                         <compilerArgs>
                             <arg>-Xlint:all,-processing</arg>
                             <arg>-Werror</arg>
-                            <arg>-XDcompilePolicy=simple</arg>
-                            <arg>--should-stop=ifError=FLOW</arg>
-                            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                         </compilerArgs>
                     </configuration>
                     <executions>
@@ -320,15 +306,6 @@
                                 <compilerArgs combine.children="append">
                                     <!-- Else each text that is put together at the start of an application has a method linked for it -->
                                     <arg>-XDstringConcat=inline</arg>
-                                    <arg>-Xplugin:ErrorProne -XepIgnoreUnknownCheckNames -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:OnlyNullMarked=true ${nullaway.options} ${error-prone.style} ${error-prone.main}</arg>
-                                </compilerArgs>
-                            </configuration>
-                        </execution>
-                        <execution>
-                            <id>default-testCompile</id>
-                            <configuration>
-                                <compilerArgs combine.children="append">
-                                    <arg>-Xplugin:ErrorProne -XepIgnoreUnknownCheckNames -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:OnlyNullMarked=true ${error-prone.style} ${error-prone.test}</arg>
                                 </compilerArgs>
                             </configuration>
                         </execution>
@@ -363,7 +340,7 @@
                     <artifactId>spring-boot-maven-plugin</artifactId>
                     <version>${spring-boot.version}</version>
                     <configuration>
-                        <!-- So that "mvn -pl sample-app -am spring-boot:run" runs the sample only -->
+                        <!-- So that the README's spring-boot:run runs the sample only -->
                         <skip>true</skip>
                     </configuration>
                 </plugin>
@@ -372,11 +349,6 @@
                     <artifactId>japicmp-maven-plugin</artifactId>
                     <version>${japicmp-maven-plugin.version}</version>
                     <configuration>
-                        <oldVersion>
-                            <file>
-                                <path>${maven.multiModuleProjectDirectory}/compatibility/released/${released}/${project.artifactId}.jar</path>
-                            </file>
-                        </oldVersion>
                         <parameter>
                             <excludes>
                                 <exclude>${internal.types}</exclude>
@@ -403,13 +375,34 @@
                         <skipXmlReport>true</skipXmlReport>
                     </configuration>
                     <executions>
+                        <!-- Maven shows the id when the comparison fails -->
                         <execution>
-                            <!-- Maven shows it when the comparison fails -->
-                            <id>programs written for ${released} need this: see CONTRIBUTING.md</id>
+                            <id>programs written for 0.1 need this: see CONTRIBUTING.md</id>
                             <phase>package</phase>
                             <goals>
                                 <goal>cmp</goal>
                             </goals>
+                            <configuration>
+                                <oldVersion>
+                                    <file>
+                                        <path>${maven.multiModuleProjectDirectory}/tests/compatibility/released/0.1/${project.artifactId}.jar</path>
+                                    </file>
+                                </oldVersion>
+                            </configuration>
+                        </execution>
+                        <execution>
+                            <id>programs written for 0.2 need this: see CONTRIBUTING.md</id>
+                            <phase>package</phase>
+                            <goals>
+                                <goal>cmp</goal>
+                            </goals>
+                            <configuration>
+                                <oldVersion>
+                                    <file>
+                                        <path>${maven.multiModuleProjectDirectory}/tests/compatibility/released/0.2/${project.artifactId}.jar</path>
+                                    </file>
+                                </oldVersion>
+                            </configuration>
                         </execution>
                     </executions>
                 </plugin>
@@ -426,15 +419,6 @@
                             </palantirJavaFormat>
                         </java>
                     </configuration>
-                    <executions>
-                        <execution>
-                            <id>check-format</id>
-                            <phase>validate</phase>
-                            <goals>
-                                <goal>check</goal>
-                            </goals>
-                        </execution>
-                    </executions>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
@@ -468,14 +452,79 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-enforcer-plugin</artifactId>
             </plugin>
-            <plugin>
-                <groupId>com.diffplug.spotless</groupId>
-                <artifactId>spotless-maven-plugin</artifactId>
-            </plugin>
         </plugins>
     </build>
 
     <profiles>
+        <profile>
+            <!-- Runs the system tests instead of the others: mvn test -Psystem -->
+            <id>system</id>
+            <properties>
+                <skipTests>true</skipTests>
+            </properties>
+        </profile>
+        <profile>
+            <!-- Checks the format, and compiles with Error Prone and NullAway. Needs "clean", as only changed modules are compiled. -->
+            <id>lint</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>com.diffplug.spotless</groupId>
+                        <artifactId>spotless-maven-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>check-format</id>
+                                <phase>validate</phase>
+                                <goals>
+                                    <goal>check</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-compiler-plugin</artifactId>
+                        <configuration>
+                            <annotationProcessorPaths>
+                                <path>
+                                    <groupId>com.google.errorprone</groupId>
+                                    <artifactId>error_prone_core</artifactId>
+                                    <version>${error-prone.version}</version>
+                                </path>
+                                <path>
+                                    <groupId>com.uber.nullaway</groupId>
+                                    <artifactId>nullaway</artifactId>
+                                    <version>${nullaway.version}</version>
+                                </path>
+                            </annotationProcessorPaths>
+                            <compilerArgs combine.children="append">
+                                <arg>-XDcompilePolicy=simple</arg>
+                                <arg>--should-stop=ifError=FLOW</arg>
+                                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                            </compilerArgs>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <id>default-compile</id>
+                                <configuration>
+                                    <compilerArgs combine.children="append">
+                                        <arg>-Xplugin:ErrorProne -XepIgnoreUnknownCheckNames -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:OnlyNullMarked=true ${nullaway.options} ${error-prone.style} ${error-prone.main}</arg>
+                                    </compilerArgs>
+                                </configuration>
+                            </execution>
+                            <execution>
+                                <id>default-testCompile</id>
+                                <configuration>
+                                    <compilerArgs combine.children="append">
+                                        <arg>-Xplugin:ErrorProne -XepIgnoreUnknownCheckNames -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:OnlyNullMarked=true ${error-prone.style} ${error-prone.test}</arg>
+                                    </compilerArgs>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
         <profile>
             <id>checks-jdk17</id>
             <activation>

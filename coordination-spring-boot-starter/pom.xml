@@ -6,7 +6,7 @@
     <parent>
         <groupId>io.coordination</groupId>
         <artifactId>coordination-parent</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>0.3.0</version>
     </parent>
 
     <artifactId>coordination-spring-boot-starter</artifactId>
@@ -22,8 +22,10 @@
     </licenses>
 
     <properties>
-        <!-- Much of the time is spent waiting for processes, servers and leases -->
+        <!-- Much of the time is spent waiting for servers and leases -->
         <test.processes>2</test.processes>
+        <!-- The tests of stomp and spring wait most, so they run first, beside the simulations -->
+        <surefire.runOrder>reversealphabetical</surefire.runOrder>
     </properties>
 
     <dependencies>
@@ -42,6 +44,11 @@
         <dependency>
             <groupId>org.jspecify</groupId>
             <artifactId>jspecify</artifactId>
+        </dependency>
+        <dependency>
+            <!-- Programs written for release 0.1 may compile with it -->
+            <groupId>org.springframework</groupId>
+            <artifactId>spring-messaging</artifactId>
         </dependency>
         <dependency>
             <!-- TLS over sockets that do not block, which the JDK leaves to its users -->
@@ -242,23 +249,8 @@
         </dependency>
         <dependency>
             <groupId>org.springframework</groupId>
-            <artifactId>spring-messaging</artifactId>
-            <optional>true</optional>
-        </dependency>
-        <dependency>
-            <groupId>org.springframework</groupId>
             <artifactId>spring-websocket</artifactId>
             <optional>true</optional>
-        </dependency>
-        <dependency>
-            <groupId>org.webjars.npm</groupId>
-            <artifactId>stomp__stompjs</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.webjars.npm</groupId>
-            <artifactId>ws</artifactId>
-            <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>org.springframework</groupId>
@@ -349,10 +341,6 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
-                <configuration>
-                    <!-- The longest tests, those of io.coordination.process, start early: both JVMs have work until the end -->
-                    <runOrder>alphabetical</runOrder>
-                </configuration>
                 <executions>
                     <execution>
                         <id>default-test</id>
@@ -362,29 +350,59 @@
                             </systemPropertyVariables>
                         </configuration>
                     </execution>
-                    <execution>
-                        <!-- Spring proxies methods in one way without AspectJ and in another with it: both have to work -->
-                        <id>with-aspectj</id>
-                        <goals>
-                            <goal>test</goal>
-                        </goals>
-                        <configuration>
-                            <groups>aop</groups>
-                            <reportNameSuffix>with-aspectj</reportNameSuffix>
-                            <additionalClasspathDependencies>
-                                <additionalClasspathDependency>
-                                    <groupId>org.aspectj</groupId>
-                                    <artifactId>aspectjweaver</artifactId>
-                                    <version>${aspectj.version}</version>
-                                </additionalClasspathDependency>
-                            </additionalClasspathDependencies>
-                            <systemPropertyVariables>
-                                <coordination.test.aspectj>true</coordination.test.aspectj>
-                            </systemPropertyVariables>
-                        </configuration>
-                    </execution>
                 </executions>
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <id>system</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-surefire-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <!-- Spring proxies methods in one way without AspectJ and in another with it: both have to work -->
+                                <id>with-aspectj</id>
+                                <goals>
+                                    <goal>test</goal>
+                                </goals>
+                                <configuration>
+                                    <skipTests>false</skipTests>
+                                    <groups>aop</groups>
+                                    <forkCount>1</forkCount>
+                                    <reportNameSuffix>with-aspectj</reportNameSuffix>
+                                    <additionalClasspathDependencies>
+                                        <additionalClasspathDependency>
+                                            <groupId>org.aspectj</groupId>
+                                            <artifactId>aspectjweaver</artifactId>
+                                            <version>${aspectj.version}</version>
+                                        </additionalClasspathDependency>
+                                    </additionalClasspathDependencies>
+                                    <systemPropertyVariables>
+                                        <coordination.test.aspectj>true</coordination.test.aspectj>
+                                    </systemPropertyVariables>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <!-- The system tests start their servers with the classes of these tests -->
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-jar-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>test-jar</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+    </profiles>
 </project>

@@ -6,7 +6,7 @@
     <parent>
         <groupId>io.coordination</groupId>
         <artifactId>coordination-parent</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>0.3.0</version>
     </parent>
 
     <artifactId>coordination-test</artifactId>
@@ -20,10 +20,6 @@
             <url>https://www.apache.org/licenses/LICENSE-2.0</url>
         </license>
     </licenses>
-
-    <properties>
-        <test.processes>2</test.processes>
-    </properties>
 
     <dependencies>
         <dependency>
@@ -63,24 +59,6 @@
             <scope>test</scope>
         </dependency>
         <dependency>
-            <groupId>org.jetbrains.lincheck</groupId>
-            <artifactId>lincheck</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <!-- Puts mutants in the place of shipped classes -->
-        <dependency>
-            <groupId>net.bytebuddy</groupId>
-            <artifactId>byte-buddy-agent</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <!-- The compiler warns if it cannot read the annotations of that agent -->
-        <dependency>
-            <groupId>com.github.spotbugs</groupId>
-            <artifactId>spotbugs-annotations</artifactId>
-            <version>${spotbugs-annotations.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
             <groupId>ch.qos.logback</groupId>
             <artifactId>logback-classic</artifactId>
             <scope>test</scope>
@@ -95,135 +73,4 @@
             </plugin>
         </plugins>
     </build>
-
-    <profiles>
-        <profile>
-            <!-- Mutates the rules of leases; see scripts/soak -->
-            <id>pit</id>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.pitest</groupId>
-                        <artifactId>pitest-maven</artifactId>
-                        <version>${pitest-maven.version}</version>
-                        <dependencies>
-                            <dependency>
-                                <groupId>org.pitest</groupId>
-                                <artifactId>pitest-junit5-plugin</artifactId>
-                                <version>${pitest-junit5-plugin.version}</version>
-                            </dependency>
-                        </dependencies>
-                        <executions>
-                            <execution>
-                                <id>mutate</id>
-                                <phase>process-test-classes</phase>
-                                <goals>
-                                    <goal>mutationCoverage</goal>
-                                </goals>
-                            </execution>
-                        </executions>
-                        <configuration>
-                            <crossModule>true</crossModule>
-                            <targetClasses>
-                                <param>io.coordination.lock.*</param>
-                                <param>io.coordination.time.*</param>
-                            </targetClasses>
-                            <excludedClasses>
-                                <param>io.coordination.lock.*Tests*</param>
-                                <param>io.coordination.lock.Walk*</param>
-                            </excludedClasses>
-                            <excludedTestClasses>
-                                <param>*ConcurrencyTests</param>
-                            </excludedTestClasses>
-                            <targetTests>
-                                <param>io.coordination.lock.*Tests</param>
-                                <param>io.coordination.test.*Tests</param>
-                            </targetTests>
-                            <additionalClasspathElements>
-                                <additionalClasspathElement>${project.basedir}/../coordination-core/target/test-classes</additionalClasspathElement>
-                            </additionalClasspathElements>
-                            <jvmArgs>
-                                <jvmArg>-Dwalk.seeds=200</jvmArg>
-                                <jvmArg>-Dnames.count=2000</jvmArg>
-                            </jvmArgs>
-                            <excludedGroups>
-                                <param>mutations</param>
-                            </excludedGroups>
-                            <threads>2</threads>
-                            <timeoutConstant>8000</timeoutConstant>
-                            <outputFormats>
-                                <param>HTML</param>
-                                <param>CSV</param>
-                            </outputFormats>
-                            <timestampedReports>false</timestampedReports>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-        <profile>
-            <!-- Compiles what runs under jcstress, and writes down the class path to run it with: scripts/soak lockfree -->
-            <id>jcstress</id>
-            <dependencies>
-                <dependency>
-                    <groupId>org.openjdk.jcstress</groupId>
-                    <artifactId>jcstress-core</artifactId>
-                    <version>${jcstress.version}</version>
-                    <scope>test</scope>
-                </dependency>
-            </dependencies>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-compiler-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <id>compile-jcstress</id>
-                                <phase>test-compile</phase>
-                                <goals>
-                                    <goal>testCompile</goal>
-                                </goals>
-                                <configuration>
-                                    <compileSourceRoots>
-                                        <compileSourceRoot>${project.basedir}/src/jcstress/java</compileSourceRoot>
-                                    </compileSourceRoots>
-                                    <generatedTestSourcesDirectory>${project.build.directory}/generated-test-sources/jcstress</generatedTestSourcesDirectory>
-                                    <annotationProcessorPaths combine.self="override">
-                                        <path>
-                                            <groupId>org.openjdk.jcstress</groupId>
-                                            <artifactId>jcstress-core</artifactId>
-                                            <version>${jcstress.version}</version>
-                                        </path>
-                                    </annotationProcessorPaths>
-                                    <compilerArgs combine.self="override">
-                                        <arg>-Xlint:all,-processing</arg>
-                                        <arg>-Werror</arg>
-                                    </compilerArgs>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-dependency-plugin</artifactId>
-                        <version>${maven-dependency-plugin.version}</version>
-                        <executions>
-                            <execution>
-                                <id>class-path</id>
-                                <phase>test-compile</phase>
-                                <goals>
-                                    <goal>build-classpath</goal>
-                                </goals>
-                                <configuration>
-                                    <outputFile>${project.build.directory}/jcstress.classpath</outputFile>
-                                    <includeScope>test</includeScope>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-    </profiles>
 </project>

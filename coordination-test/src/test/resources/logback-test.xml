@@ -4,6 +4,5 @@
   </appender>
   <!-- What it says of faults is expected where faults are injected. -->
   <logger name="io.coordination.lock" level="OFF"/>
-  <logger name="io.coordination.causal" level="OFF"/>
   <root level="ERROR"><appender-ref ref="STDOUT"/></root>
 </configuration>

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,10 +41,7 @@ class FileCyclesTests {
 
     @Test
     void thereAreNoOtherCycles() {
-        for (JavaClass type : new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .withImportOption(location -> !location.contains("/io/coordination/test/"))
-                .importPackages("io.coordination")) {
+        for (JavaClass type : ProductClasses.ALL) {
             for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
                 uses.computeIfAbsent(file(type), first -> new HashSet<>())
                         .add(file(dependency.getTargetClass().getBaseComponentType()));

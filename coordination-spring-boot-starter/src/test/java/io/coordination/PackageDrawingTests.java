@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,17 +39,12 @@ class PackageDrawingTests {
 
     private static SortedMap<String, SortedSet<String>> used() {
         SortedMap<String, SortedSet<String>> used = new TreeMap<>();
-        for (JavaClass from : new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .importPackages("io.coordination")) {
+        for (JavaClass from : ProductClasses.ALL) {
             for (Dependency dependency : from.getDirectDependenciesFromSelf()) {
                 String user = part(from);
                 String target = part(dependency.getTargetClass());
-                boolean isDrawn = !user.isEmpty()
-                        && !target.isEmpty()
-                        && !user.equals(target)
-                        && !user.equals("test")
-                        && !EVERYWHERE.contains(target);
+                boolean isDrawn =
+                        !user.isEmpty() && !target.isEmpty() && !user.equals(target) && !EVERYWHERE.contains(target);
                 if (isDrawn) {
                     used.computeIfAbsent(user, none -> new TreeSet<>()).add(target);
                 }

@@ -20,7 +20,7 @@ import org.openjdk.jmh.runner.RunnerException;
 /** Runs the same benchmarks on today's code and on the released jars, in turns. */
 final class ReleaseSuite {
 
-    private static final Path RELEASE = Path.of("compatibility/released/181ea63");
+    private static final Path RELEASE = Path.of("tests/compatibility/released/0.1");
 
     private final Comparison comparison;
     private final Goals goals = new Goals();

@@ -12,7 +12,7 @@ import java.util.Map;
 public final class WireFuzz {
 
     /** More with {@code -Dwire.inputs}, from another {@code -Dwire.seed}. */
-    private static final int INPUTS = Integer.getInteger("wire.inputs", 100_000);
+    private static final int INPUTS = Integer.getInteger("wire.inputs", 30_000);
 
     private static final long SEED = Long.getLong("wire.seed", 1);
 

@@ -68,6 +68,8 @@ class ExamplesTests {
                             "coordination.peers.enabled=false",
                             "coordination.election.groups.expiry.priority=0",
                             "coordination.messages.topics.sales.publish=durable",
+                            // The end of the application waits for the minimum hold of an example
+                            "spring.lifecycle.timeout-per-shutdown-phase=200ms",
                             "spring.datasource.generate-unique-name=true")
                     .run(context -> {
                         await().until(() ->

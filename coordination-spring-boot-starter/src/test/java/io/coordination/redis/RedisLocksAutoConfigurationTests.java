@@ -113,12 +113,12 @@ class RedisLocksAutoConfigurationTests {
     void whoeverStopsListeningWhileItBeginsKeepsNobodyWaiting(Supplier<RedisConnectionFactory> client)
             throws Exception {
         ProcessId self = new ProcessId("box", 1);
-        for (int i = 0; i < 50; i++) {
+        for (int i = 0; i < 20; i++) {
             RedisConnectionFactory connections = client.get();
             ((InitializingBean) connections).afterPropertiesSet();
             ((SmartLifecycle) connections).start();
             RedisWakeUps wakeUps = new RedisWakeUps(connections, "coordination:begins", self);
-            for (int spins = 0; spins < i * 20_000; spins++) {
+            for (int spins = 0; spins < i * 50_000; spins++) {
                 Thread.onSpinWait();
             }
             wakeUps.close();

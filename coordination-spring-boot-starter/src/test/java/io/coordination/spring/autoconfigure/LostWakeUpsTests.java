@@ -2,14 +2,12 @@ package io.coordination.spring.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.jdbc.PgBouncer;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.redis.RealRedis;
 import io.coordination.redis.RedisCluster;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +31,7 @@ class LostWakeUpsTests {
     private static final LockOptions PATIENT =
             LockOptions.defaults().withLease(Duration.ofHours(1)).withWaitAtMost(Duration.ofMinutes(1));
 
-    private final ApplicationContextRunner context = new ApplicationContextRunner()
+    static final ApplicationContextRunner CONTEXT = new ApplicationContextRunner()
             .withPropertyValues("spring.application.name=box")
             .withConfiguration(AutoConfigurations.of(
                     CoordinationAutoConfiguration.class,
@@ -43,19 +41,8 @@ class LostWakeUpsTests {
 
     @Test
     void inADatabaseWithoutNotifications() {
-        theNextOneComes(context.withPropertyValues(
+        theNextOneComes(CONTEXT.withPropertyValues(
                 "coordination.store=jdbc", "spring.datasource.url=jdbc:h2:mem:waiters;DB_CLOSE_DELAY=-1"));
-    }
-
-    @Test
-    void behindPgBouncer(@TempDir Path folder) throws IOException {
-        try (EmbeddedPostgres postgres = EmbeddedPostgres.start();
-                PgBouncer bouncer = new PgBouncer(postgres.getPort(), folder.resolve("pgbouncer.ini"))) {
-            theNextOneComes(context.withPropertyValues(
-                    "coordination.store=jdbc",
-                    "coordination.jdbc.initialize-schema=always",
-                    "spring.datasource.url=" + bouncer.url()));
-        }
     }
 
     @Test
@@ -67,14 +54,14 @@ class LostWakeUpsTests {
                 "localhost", RealRedis.connections().getPort());
         silent.setUsername("silent");
         silent.setPassword("secret");
-        theNextOneComes(context.withPropertyValues("coordination.store=redis")
+        theNextOneComes(CONTEXT.withPropertyValues("coordination.store=redis")
                 .withBean(RedisConnectionFactory.class, () -> new LettuceConnectionFactory(silent)));
     }
 
     @Test
     void inARedisCluster(@TempDir Path folder) throws IOException {
         try (RedisCluster cluster = new RedisCluster(folder)) {
-            theNextOneComes(context.withPropertyValues("coordination.store=redis")
+            theNextOneComes(CONTEXT.withPropertyValues("coordination.store=redis")
                     .withBean(RedisConnectionFactory.class, cluster::connections));
         }
     }
@@ -83,7 +70,7 @@ class LostWakeUpsTests {
         return Arrays.stream(words.split(" ")).map(String::getBytes).toArray(byte[][]::new);
     }
 
-    private static void theNextOneComes(ApplicationContextRunner shared) {
+    static void theNextOneComes(ApplicationContextRunner shared) {
         shared.withPropertyValues("coordination.node-id=here")
                 .run(here -> shared.withPropertyValues("coordination.node-id=there")
                         .run(there -> {

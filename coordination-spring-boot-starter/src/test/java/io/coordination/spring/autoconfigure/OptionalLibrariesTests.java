@@ -3,11 +3,14 @@ package io.coordination.spring.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Whole applications, each with a class path of its own that lacks the jars of a library. */
+/**
+ * Whole applications, each with a class path of its own that lacks the jars of some libraries. For any two of Actuator, Micrometer,
+ * JDBC, web, Reactor and Jackson, one application lacks the first and has the second.
+ */
 class OptionalLibrariesTests {
 
     private static final List<String> ACTUATOR = List.of("spring-boot-actuator", "spring-boot-health");
@@ -31,53 +34,50 @@ class OptionalLibrariesTests {
             "spring-boot-http",
             "tomcat-");
     private static final List<String> REACTOR = List.of("reactor-", "reactive-streams");
-    private static final List<String> JACKSON =
-            List.of("jackson-core-3", "jackson-databind-3", "jackson-dataformat", "spring-boot-jackson");
+    private static final List<String> JACKSON = List.of("jackson-core-3", "jackson-databind-3", "spring-boot-jackson");
     private static final List<String> CONTEXT = List.of("context-propagation");
     private static final List<String> VALIDATION =
             List.of("jakarta.validation", "hibernate-validator", "spring-boot-validation");
+    private static final List<String> ADAPTERS = List.of("shedlock-", "spring-integration-");
 
     @Test
-    void withAllLibrariesThereIsEverythingThatNeedsNoMore() throws Exception {
-        assertThat(beansWithout(List.of()))
+    void withoutActuatorMicrometerJdbcAndValidation() throws Exception {
+        assertThat(beansWithout(List.of(ACTUATOR, MICROMETER, JDBC, VALIDATION)))
+                .contains("coordinationObservedOperations", "coordinationPropagatedContext")
+                .doesNotContain("coordinationEndpoint", "coordinationLockMeters", "coordinationJdbcFencingGuard");
+    }
+
+    @Test
+    void withoutActuatorWebJacksonAndContextPropagation() throws Exception {
+        assertThat(beansWithout(List.of(ACTUATOR, WEB, JACKSON, CONTEXT)))
                 .contains(
-                        "coordinationLockManager",
+                        "coordinationLockMeters",
+                        "coordinationMessageMeters",
+                        "coordinationObservedOperations",
+                        "coordinationPayloadCodec",
+                        "coordinationJdbcInbox")
+                .doesNotContain(
                         "coordinationHealthIndicator",
                         "coordinationEndpoint",
-                        "coordinationLockMeters",
-                        "coordinationJdbcFencingGuard",
-                        "coordinationJdbcInbox",
-                        "coordinationMessageMeters",
-                        "coordinationMessagesView");
+                        "coordinationLockHistory",
+                        "coordinationPropagatedContext");
     }
 
     @Test
-    void withoutActuatorThereAreLocksAndMeters() throws Exception {
-        assertThat(beansWithout(ACTUATOR))
-                .contains("coordinationLockManager", "coordinationLockMeters")
-                .doesNotContain("coordinationHealthIndicator", "coordinationEndpoint", "coordinationLockHistory");
-    }
-
-    @Test
-    void withoutMicrometerThereAreLocksAndTheEndpoint() throws Exception {
-        assertThat(beansWithout(MICROMETER))
-                .contains("coordinationLockManager", "coordinationEndpoint")
+    void withoutMicrometerWebReactorAndTheLibrariesOfAdapters() throws Exception {
+        assertThat(beansWithout(List.of(MICROMETER, WEB, REACTOR, ADAPTERS)))
+                .contains(
+                        "coordinationEndpoint",
+                        "coordinationHealthIndicator",
+                        "coordinationMessagesView",
+                        "coordinationJdbcFencingGuard")
                 .doesNotContain("coordinationLockMeters");
     }
 
     @Test
-    void withoutAnythingOfMicrometerThereAreLocksAndOperations() throws Exception {
-        assertThat(beansWithout(Stream.of(MICROMETER, OBSERVATION, CONTEXT, ACTUATOR)
-                        .flatMap(List::stream)
-                        .toList()))
-                .contains("coordinationLockManager", "coordinationOperationExecutor", "coordinationOperationLogKeys")
-                .doesNotContain("coordinationObservedOperations", "coordinationPropagatedContext");
-    }
-
-    @Test
-    void withoutJdbcThereAreLocks() throws Exception {
-        assertThat(beansWithout(JDBC))
-                .contains("coordinationLockManager")
+    void withoutJdbcValidationJacksonContextPropagationAndReactor() throws Exception {
+        assertThat(beansWithout(List.of(JDBC, VALIDATION, JACKSON, CONTEXT, REACTOR)))
+                .contains("coordinationEndpoint", "coordinationLockMeters")
                 .doesNotContain(
                         "coordinationJdbcFencingGuard",
                         "coordinationFenceTableInitializer",
@@ -86,57 +86,26 @@ class OptionalLibrariesTests {
     }
 
     @Test
-    void withoutAWebServerThereAreLocksAndTheEndpoint() throws Exception {
-        assertThat(beansWithout(WEB)).contains("coordinationLockManager", "coordinationEndpoint");
-    }
-
-    @Test
-    void withoutReactorThereAreLocks() throws Exception {
-        assertThat(beansWithout(REACTOR)).contains("coordinationLockManager");
-    }
-
-    @Test
-    void withoutContextPropagationOperationsAreObservedAllTheSame() throws Exception {
-        assertThat(beansWithout(CONTEXT))
-                .contains("coordinationOperationExecutor", "coordinationObservedOperations")
-                .doesNotContain("coordinationPropagatedContext");
-    }
-
-    @Test
-    void withoutJacksonMessagesAreTexts() throws Exception {
-        assertThat(beansWithout(JACKSON)).contains("coordinationSynchronizer", "coordinationPayloadCodec");
-    }
-
-    @Test
-    void withoutValidationThereAreLocks() throws Exception {
-        assertThat(beansWithout(VALIDATION)).contains("coordinationLockManager");
-    }
-
-    @Test
-    void withoutAnyOfThemThereAreLocks() throws Exception {
-        List<String> all = Stream.of(ACTUATOR, MICROMETER, JDBC, WEB, REACTOR, JACKSON, CONTEXT, VALIDATION)
-                .flatMap(List::stream)
-                .toList();
-
-        assertThat(beansWithout(all))
+    void withoutAnyOfThem() throws Exception {
+        assertThat(beansWithout(List.of(
+                        ACTUATOR, MICROMETER, OBSERVATION, JDBC, WEB, REACTOR, JACKSON, CONTEXT, VALIDATION, ADAPTERS)))
                 .contains(
-                        "coordinationLockManager",
                         "coordinationLockManagerLifecycle",
-                        "coordinationOperationExecutor",
                         "coordinationOperationExecutorLifecycle",
-                        "coordinationSynchronizer",
+                        "coordinationOperationLogKeys",
                         "coordinationMessagesLifecycle")
-                .doesNotContain(
-                        "coordinationHealthIndicator",
-                        "coordinationEndpoint",
-                        "coordinationLockMeters",
-                        "coordinationJdbcFencingGuard");
+                .doesNotContain("coordinationObservedOperations");
     }
 
-    private static List<String> beansWithout(List<String> jars) throws Exception {
-        List<Path> classPath = OwnClassPath.usual().stream()
-                .filter(entry -> jars.stream().noneMatch(entry.getFileName().toString()::startsWith))
-                .toList();
+    /** The application has taken a lock, run an operation and handled a message. */
+    private static List<String> beansWithout(List<List<String>> libraries) throws Exception {
+        List<Path> classPath = new ArrayList<>(OwnClassPath.usual());
+        libraries.stream()
+                .flatMap(List::stream)
+                .forEach(jar -> assertThat(classPath.removeIf(
+                                entry -> entry.getFileName().toString().startsWith(jar)))
+                        .as("a jar begins with %s", jar)
+                        .isTrue());
         return OwnClassPath.call(classPath, SmallApplication.class, "beans");
     }
 }

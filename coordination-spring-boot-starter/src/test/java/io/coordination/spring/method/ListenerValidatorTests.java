@@ -8,14 +8,12 @@ import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.Subscriber;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.transaction.annotation.Transactional;
 
-@Tag("aop")
 class ListenerValidatorTests {
 
     @Test

@@ -16,12 +16,10 @@ import io.coordination.lock.Resource;
 import io.coordination.lock.Ticket;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-@Tag("aop")
 class OnStoreFailureTests {
 
     @Test

@@ -9,10 +9,8 @@ import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("aop")
 class SchedulerLockTests {
 
     @Test

@@ -1,0 +1,21 @@
+package io.coordination;
+
+import com.tngtech.archunit.ArchConfiguration;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+
+/** The classes of core and starter, read once. */
+final class ProductClasses {
+
+    static final JavaClasses ALL = ArchConfiguration.withThreadLocalScope(settings -> {
+        // Libraries are only named, as reading them takes seconds
+        settings.setResolveMissingDependenciesFromClassPath(false);
+        return new ClassFileImporter()
+                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                .withImportOption(location -> !location.contains("/io/coordination/test/"))
+                .importPackages("io.coordination");
+    });
+
+    private ProductClasses() {}
+}

@@ -1,0 +1,69 @@
+package io.coordination.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The documentation says which test shows what is promised. Each of them is there. */
+class NamedTestsTests {
+
+    private static final Path PROJECT = Path.of("..");
+
+    /** A class, with or without one of its methods; or a method alone, which has more words than other names have. */
+    private static final Pattern TEST =
+            Pattern.compile("`(?:(\\w+(?:Tests|Contract))(?:\\.(\\w+))?|([a-z]+(?:[A-Z][a-z]*){4,}))`");
+
+    @Test
+    void everyTestThatTheDocumentationNamesIsThere() throws IOException {
+        Map<String, String> sources = sourcesOfTests();
+        String all = String.join("\n", sources.values());
+        List<String> missing = new ArrayList<>();
+        int named = 0;
+        List<Path> pages = new ArrayList<>(files(PROJECT.resolve("docs"), ".md"));
+        pages.add(PROJECT.resolve("CONTRIBUTING.md"));
+        for (Path page : pages) {
+            Matcher test = TEST.matcher(Files.readString(page));
+            while (test.find()) {
+                named++;
+                String type = test.group(1);
+                String method = type == null ? test.group(3) : test.group(2);
+                String source = type == null ? all : sources.getOrDefault(type, "");
+                if (source.isEmpty() || (method != null && !source.contains("void " + method + "("))) {
+                    missing.add(page.getFileName() + ": " + test.group());
+                }
+            }
+        }
+        assertThat(missing).isEmpty();
+        assertThat(named).isGreaterThan(100);
+    }
+
+    private static Map<String, String> sourcesOfTests() throws IOException {
+        Map<String, String> sources = new HashMap<>();
+        try (Stream<Path> modules = Files.walk(PROJECT, 3)) {
+            for (Path module : modules.filter(directory -> Files.isDirectory(directory.resolve("src")))
+                    .toList()) {
+                for (Path file : files(module.resolve("src"), "Tests.java", "Contract.java")) {
+                    sources.put(file.getFileName().toString().replace(".java", ""), Files.readString(file));
+                }
+            }
+        }
+        return sources;
+    }
+
+    private static List<Path> files(Path directory, String... endings) throws IOException {
+        try (Stream<Path> all = Files.walk(directory)) {
+            return all.filter(file -> Stream.of(endings).anyMatch(file.toString()::endsWith))
+                    .toList();
+        }
+    }
+}

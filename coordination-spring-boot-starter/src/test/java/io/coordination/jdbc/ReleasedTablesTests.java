@@ -1,0 +1,94 @@
+package io.coordination.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Tables from today's scripts serve the instances of each release, as after an update that is taken back. */
+class ReleasedTablesTests {
+
+    private static final String SCRIPTS = "io/coordination/jdbc";
+
+    private record Column(String type, long length, boolean isRequired) {}
+
+    static List<String> releases() throws IOException {
+        try (Stream<Path> folders = Files.list(Path.of("../tests/compatibility/released"))) {
+            return folders.map(folder -> folder.getFileName().toString())
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void theScriptsCreateTheColumnsOfARelease(String release) throws Exception {
+        Map<String, Column> released;
+        try (FileSystem jar = FileSystems.newFileSystem(
+                Path.of("../tests/compatibility/released", release, "coordination-spring-boot-starter.jar"))) {
+            released = columns(jar.getPath(SCRIPTS));
+        }
+        Map<String, Column> today = columns(Path.of("src/main/resources", SCRIPTS));
+
+        List<String> broken = new ArrayList<>();
+        released.forEach((name, before) -> {
+            Column now = today.get(name);
+            if (now == null) {
+                broken.add("The column `" + name + "` of " + release
+                        + " is gone: stored data and running instances need it. Keep it in the script.");
+            } else if (!now.type().equals(before.type()) || now.length() < before.length()) {
+                broken.add("The column `" + name + "` is " + now + " and no longer " + before + " as in " + release
+                        + ". Keep its type and its length.");
+            }
+        });
+        today.forEach((name, now) -> {
+            boolean isReleasedTable = released.keySet().stream()
+                    .anyMatch(each -> each.startsWith(name.substring(0, name.indexOf('.') + 1)));
+            if (isReleasedTable
+                    && now.isRequired()
+                    && !(released.containsKey(name) && released.get(name).isRequired())) {
+                broken.add("The column `" + name + "` must have a default or allow null: instances of " + release
+                        + " may not fill it.");
+            }
+        });
+
+        assertThat(released).isNotEmpty();
+        assertThat(broken).withFailMessage(() -> String.join("\n", broken)).isEmpty();
+    }
+
+    /** By {@code table.column}. */
+    private static Map<String, Column> columns(Path folder) throws IOException, SQLException {
+        Map<String, Column> columns = new TreeMap<>();
+        try (Connection h2 = DriverManager.getConnection("jdbc:h2:mem:");
+                Statement sql = h2.createStatement();
+                Stream<Path> scripts = Files.list(folder)) {
+            for (Path script :
+                    scripts.filter(file -> file.toString().endsWith(".sql")).toList()) {
+                sql.execute(Files.readString(script));
+            }
+            try (ResultSet rows = sql.executeQuery(
+                    "select lower(table_name || '.' || column_name), data_type, character_maximum_length,"
+                            + " is_nullable = 'NO' and column_default is null from information_schema.columns where table_schema = 'PUBLIC'")) {
+                while (rows.next()) {
+                    columns.put(rows.getString(1), new Column(rows.getString(2), rows.getLong(3), rows.getBoolean(4)));
+                }
+            }
+        }
+        return columns;
+    }
+}

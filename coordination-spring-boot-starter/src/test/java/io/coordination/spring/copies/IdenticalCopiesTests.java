@@ -1,0 +1,203 @@
+package io.coordination.spring.copies;
+
+import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.annotation.CausalListener;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.MessageSettings;
+import io.coordination.connection.ConnectionStateSynchronizer;
+import io.coordination.election.InstanceCoordinator;
+import io.coordination.jdbc.CopiesOnAStore;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.LockStatus;
+import io.coordination.lock.Resource;
+import io.coordination.lock.WakeUps;
+import io.coordination.spring.actuate.CoordinationEndpoint;
+import io.coordination.spring.actuate.CoordinationNode;
+import io.coordination.spring.actuate.PeerReport;
+import io.coordination.stomp.FreePort;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+
+/** The same application several times, with nothing configured but its store. */
+@ExtendWith(OutputCaptureExtension.class)
+class IdenticalCopiesTests {
+    @RegisterExtension
+    final CopiesOnAStore all = new CopiesOnAStore();
+
+    private final List<ConfigurableApplicationContext> copies = all.running;
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class Shop {
+        final List<String> heard = new CopyOnWriteArrayList<>();
+
+        @CausalListener("prices")
+        void hear(String price) {
+            heard.add(price);
+        }
+    }
+
+    private ConfigurableApplicationContext start(String store, String... arguments) {
+        return all.start(store, List.of(Shop.class), arguments);
+    }
+
+    private static List<PeerReport.MemberRow> members(ConfigurableApplicationContext copy) {
+        return copy.getBean(CoordinationEndpoint.class)
+                .report(null, null)
+                .peers()
+                .members();
+    }
+
+    /** Each store has its own mailbox. Direct links are the same on all of them. */
+    @ParameterizedTest
+    @CsvSource({"POSTGRESQL,direct", "POSTGRESQL,store", "MARIADB,store", "REDIS,store"})
+    void copiesShareMessagesALeaderAndTheirConnections(String store, String way) {
+        for (int i = 0; i < 3; i++) {
+            start(store, "--coordination.peers.direct=" + way.equals("direct"));
+        }
+        // A copy gets all that is published after its start, also before its links are up
+        copies.get(0).getBean(CrossInstanceSynchronizer.class).publish("prices", "4");
+        for (var copy : copies) {
+            eventually(() -> assertThat(copy.getBean(Shop.class).heard).containsExactly("4"));
+        }
+        for (var copy : copies) {
+            eventually(() -> assertThat(members(copy))
+                    .extracting(PeerReport.MemberRow::way)
+                    .containsExactly(way, way));
+            eventually(() -> assertThat(
+                            copy.getBean(ConnectionStateSynchronizer.class).connections())
+                    .hasSize(3));
+        }
+
+        String large = "9".repeat(MessageSettings.LARGEST_PAYLOAD);
+        CrossInstanceSynchronizer messages = copies.get(2).getBean(CrossInstanceSynchronizer.class);
+        messages.publish("prices", large);
+        messages.publish("prices", "5");
+        for (var copy : copies) {
+            eventually(() -> assertThat(copy.getBean(Shop.class).heard).containsExactly("4", large, "5"));
+        }
+        awaitOneLeader();
+
+        copies.remove(0).close();
+        copies.forEach(copy -> eventually(() -> assertThat(members(copy)).hasSize(1)));
+        awaitOneLeader();
+    }
+
+    @Test
+    void aReleaseWakesCopiesOverTheirLinks() throws InterruptedException {
+        String store = "MARIADB";
+        var holder = start(store);
+        DistributedLockManager waiter = start(store).getBean(DistributedLockManager.class);
+        // This copy does not wait, so it does not poll
+        List<Resource> heard = new CopyOnWriteArrayList<>();
+        start(store).getBean(WakeUps.class).subscribe(heard::add);
+        eventually(() -> assertThat(members(holder))
+                .extracting(PeerReport.MemberRow::state)
+                .containsExactly("up", "up"));
+        Resource seat = Resource.named("seat");
+        Lease held = holder.getBean(DistributedLockManager.class).acquire(seat);
+        CompletableFuture<Lease> next = waiter.acquireAsync(seat, LockOptions.defaults());
+        eventually(
+                () -> assertThat(waiter.status(seat).map(LockStatus::elsewhere)).isPresent());
+
+        held.close();
+
+        next.join().close();
+        eventually(() -> assertThat(heard).contains(seat));
+    }
+
+    private void awaitOneLeader() {
+        List<InstanceCoordinator> all = copies.stream()
+                .map(copy -> copy.getBean(InstanceCoordinator.class))
+                .toList();
+        eventually(() -> {
+            assertThat(all)
+                    .filteredOn(each -> each.leadership("jobs").isPresent())
+                    .hasSize(1);
+            assertThat(all.stream().map(each -> each.status("jobs").leader()).distinct())
+                    .hasSize(1);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"POSTGRESQL", "REDIS"})
+    void applicationsInOneStoreAreApart(String store) {
+        start(store);
+        assertThat(members(start(store, "--spring.application.name=other-" + all.application)))
+                .isEmpty();
+        assertThat(members(start(store))).hasSize(1);
+    }
+
+    @Test
+    void aRestartedCopyGetsItsNameBack() {
+        String first = name(start("H2"));
+        assertThat(name(start("H2"))).isEqualTo(first + ".2");
+        copies.remove(0).close();
+        assertThat(name(start("H2"))).isEqualTo(first);
+    }
+
+    private static String name(ConfigurableApplicationContext copy) {
+        return copy.getBean(CoordinationNode.class).id();
+    }
+
+    @Test
+    void copiesKnowALeaderThatDoesNotRegisterAndFollowIt() {
+        start("H2", "--coordination.peers.enabled=false", "--coordination.node-id=apart");
+        awaitOneLeader();
+        start("H2");
+        start("H2");
+        awaitOneLeader();
+        copies.remove(0).close();
+        awaitOneLeader();
+    }
+
+    @Test
+    void anAddressOfAnotherApplicationIsRefusedAndTheStoreIsUsed(CapturedOutput output) {
+        int port = FreePort.find();
+        start("REDIS", "--spring.application.name=other", "--coordination.peers.port=" + port);
+        start("REDIS", "--coordination.peers.advertise=127.0.0.1:" + port);
+        var second = start("REDIS", "--coordination.peers.advertise=127.0.0.1:" + port);
+        eventually(() -> assertThat(members(second).get(0).detour()).contains("belongs to another application"));
+        eventually(() -> assertThat(output)
+                .containsPattern("WARN.*Refused .*another application")
+                .containsPattern("WARN.*No link with .*another application")
+                .contains("is linked through the store"));
+    }
+
+    @Test
+    void aSecondCopyWithTheSamePortDialsTheFirst() {
+        String port = "--coordination.peers.port=" + FreePort.find();
+        var first = start("H2", port);
+        start("H2", port);
+        eventually(() ->
+                assertThat(members(first)).extracting(PeerReport.MemberRow::way).containsExactly("direct"));
+    }
+
+    @Test
+    void aPausedContextIsFoundWhenItGoesOn() {
+        var paused = start("REDIS");
+        paused.pause();
+        var other = start("REDIS");
+        assertThat(members(other)).isEmpty();
+        paused.restart();
+        eventually(() -> assertThat(members(other))
+                .extracting(PeerReport.MemberRow::state)
+                .containsExactly("up"));
+    }
+}

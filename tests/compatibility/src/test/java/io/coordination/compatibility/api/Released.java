@@ -1,0 +1,110 @@
+package io.coordination.compatibility.api;
+
+import io.coordination.ProcessId;
+import io.coordination.annotation.WithLock;
+import io.coordination.test.VirtualTime;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.jar.JarFile;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The jars of a release, and the part of the program that is written for what the release added. */
+record Released(String name) {
+
+    private static final Path FOLDER = Path.of("released");
+    private static final String PROGRAM = Released.class.getPackageName() + ".program";
+
+    /** Public types that are not promised. The list is in the POM, where the comparison of the jars reads it too. */
+    private static final Set<String> INTERNAL =
+            Set.of(System.getProperty("internal.types").split(";"));
+
+    /** The oldest first. */
+    static List<Released> all() {
+        return list(FOLDER).stream()
+                .map(folder -> new Released(folder.getFileName().toString()))
+                .toList();
+    }
+
+    /** {@code program} for the first release, {@code program.since02} for 0.2, and so on. */
+    String programPackage() {
+        return all().indexOf(this) == 0 ? PROGRAM : PROGRAM + ".since" + name.replace(".", "");
+    }
+
+    /** The sources for this release and all earlier ones. */
+    List<Path> programSources() {
+        List<Released> all = all();
+        return all.subList(0, all.indexOf(this) + 1).stream()
+                .flatMap(each ->
+                        list(Path.of("src/test/java", each.programPackage().split("\\."))).stream())
+                .filter(Files::isRegularFile)
+                .toList();
+    }
+
+    List<Path> jars() {
+        return list(FOLDER.resolve(name)).stream()
+                .filter(file -> file.toString().endsWith(".jar"))
+                .toList();
+    }
+
+    private static List<Path> list(Path folder) {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.sorted().toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The names of all top-level types, public or not. */
+    Set<String> types() {
+        Set<String> names = new TreeSet<>();
+        for (Path jar : jars()) {
+            try (JarFile opened = new JarFile(jar.toFile())) {
+                opened.stream()
+                        .map(entry -> entry.getName())
+                        .filter(name -> name.endsWith(".class") && !name.contains("$") && !name.contains("-info"))
+                        .forEach(name -> names.add(name.replace(".class", "").replace('/', '.')));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return names;
+    }
+
+    /** Whether this is an internal type, or the signature of a member that cannot be used without one. */
+    static boolean isInternal(String signature) {
+        return INTERNAL.stream().anyMatch(signature::contains);
+    }
+
+    /** The class path of the tests, with the released jars instead of today's. */
+    List<Path> classPath() {
+        Set<Path> today = Stream.of(ProcessId.class, VirtualTime.class, WithLock.class)
+                .map(Released::location)
+                .collect(Collectors.toSet());
+        Stream<Path> others = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(Path::of)
+                .filter(entry -> !today.contains(entry));
+        return Stream.concat(jars().stream(), others).toList();
+    }
+
+    private static Path location(Class<?> type) {
+        try {
+            return Path.of(
+                    type.getProtectionDomain().getCodeSource().getLocation().toURI());
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

@@ -1,0 +1,120 @@
+package io.coordination.compatibility.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import java.io.IOException;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.assertj.core.util.Throwables;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.platform.engine.discovery.ClassSelector;
+import org.junit.platform.launcher.LauncherDiscoveryRequest;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+
+/**
+ * The tests in the package {@code program} are a program that uses the whole public API of each release. Here they are
+ * compiled with the jars of that release, and run with today's: so does an application that gets a newer version without a build.
+ */
+@ParameterizedClass(name = "{0}")
+@MethodSource("io.coordination.compatibility.api.Released#all")
+class ReleasedProgramTests {
+
+    private static final String PROGRAM = ReleasedProgramTests.class.getPackageName() + ".program.";
+
+    @TempDir
+    static Path folder;
+
+    private static Path classes;
+    private static ReleasedCompilation compilation;
+
+    @Parameter
+    Released release;
+
+    @BeforeParameterizedClassInvocation
+    static void compile(Released release) throws IOException {
+        classes = Files.createDirectory(folder.resolve(release.name()));
+        compilation = ReleasedCompilation.into(classes, release);
+    }
+
+    @Test
+    void theProgramUsesEverythingThatIsPublic() {
+        assertThat(compilation.unused())
+                .withFailMessage(() -> "The program does not use what " + release + " has:\n"
+                        + String.join("\n", compilation.unused())
+                        + "\nUse it in a test of the package " + release.programPackage()
+                        + " that fits: it could break unseen.")
+                .isEmpty();
+    }
+
+    @Test
+    void theProgramRunsWithoutBeingCompiledAgain() throws Exception {
+        SummaryGeneratingListener summary = new SummaryGeneratingListener();
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        try (ProgramLoader program = new ProgramLoader(classes, before)) {
+            thread.setContextClassLoader(program);
+            LauncherFactory.create().execute(allTests(program), summary);
+        } finally {
+            thread.setContextClassLoader(before);
+        }
+        assertThat(summary.getSummary().getTestsFoundCount()).isPositive();
+        assertThat(summary.getSummary().getFailures())
+                .withFailMessage(() -> summary.getSummary().getFailures().stream()
+                        .map(failure -> failure.getTestIdentifier().getDisplayName()
+                                + " fails when it is compiled with "
+                                + release + " and run with today's product. So do applications. Bring back what"
+                                + " it misses.\n" + Throwables.getStackTrace(failure.getException()))
+                        .collect(Collectors.joining("\n")))
+                .isEmpty();
+    }
+
+    /** Those of earlier releases have run with the classes that were compiled for them. */
+    private LauncherDiscoveryRequest allTests(ClassLoader program) throws Exception {
+        List<ClassSelector> tests = new ArrayList<>();
+        try (Stream<Path> files =
+                Files.list(classes.resolve(release.programPackage().replace('.', '/')))) {
+            for (Path file : files.toList()) {
+                String name = file.getFileName().toString();
+                if (name.endsWith("Tests.class") && !name.contains("$")) {
+                    tests.add(selectClass(
+                            program.loadClass(release.programPackage() + "." + name.replace(".class", ""))));
+                }
+            }
+        }
+        return LauncherDiscoveryRequestBuilder.request().selectors(tests).build();
+    }
+
+    /** Has the program from its folder, though the class path has it too, and everything else from the class path. */
+    private static final class ProgramLoader extends URLClassLoader {
+
+        ProgramLoader(Path classes, ClassLoader others) throws MalformedURLException {
+            super(new URL[] {classes.toUri().toURL()}, others);
+        }
+
+        @Override
+        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            if (!name.startsWith(PROGRAM)) {
+                return super.loadClass(name, resolve);
+            }
+            synchronized (getClassLoadingLock(name)) {
+                Class<?> loaded = findLoadedClass(name);
+                return loaded != null ? loaded : findClass(name);
+            }
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.coordination.compatibility.api;
+
+import com.sun.source.util.JavacTask;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+
+/** The public types and members of the released state that a program does not use. */
+final class UnusedMembers {
+
+    private static final Set<String> OF_EVERY_ENUM = Set.of("values", "valueOf");
+
+    private final List<String> names = new ArrayList<>();
+    private final ProgramReferences used;
+    private final Overrides overrides;
+
+    private UnusedMembers(JavacTask analyzed, ProgramReferences used) {
+        this.used = used;
+        this.overrides = new Overrides(analyzed);
+    }
+
+    static List<String> find(JavacTask analyzed, ProgramReferences used, Released release) {
+        UnusedMembers unused = new UnusedMembers(analyzed, used);
+        release.types().forEach(name -> unused.look(analyzed.getElements().getTypeElement(name)));
+        return unused.names;
+    }
+
+    private void look(TypeElement type) {
+        if (!isPromised(type)) {
+            return;
+        }
+        if (!used.contain(type)) {
+            names.add(type.toString());
+        }
+        for (Element member : type.getEnclosedElements()) {
+            if (member instanceof TypeElement nested) {
+                look(nested);
+            } else if (isPromised(member) && !used.contain(member) && !isInherited(member, type)) {
+                names.add(type + "." + member);
+            }
+        }
+    }
+
+    private static boolean isPromised(Element element) {
+        Set<Modifier> modifiers = element.getModifiers();
+        return (modifiers.contains(Modifier.PUBLIC) || modifiers.contains(Modifier.PROTECTED))
+                && element.getKind() != ElementKind.RECORD_COMPONENT
+                && !Released.isInternal(element + " " + element.asType());
+    }
+
+    /** Such a member is there as long as the type keeps its supertypes, which the comparison of the jars sees to. */
+    private boolean isInherited(Element member, TypeElement type) {
+        return member instanceof ExecutableElement method
+                && (!overrides.of(method).isEmpty()
+                        || type.getKind() == ElementKind.ENUM
+                                && OF_EVERY_ENUM.contains(method.getSimpleName().toString()));
+    }
+}

@@ -1,0 +1,38 @@
+package io.coordination.compatibility.data;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coordination.lock.FencingToken;
+import io.coordination.lock.Resource;
+import io.coordination.lock.StaleTokenException;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** The largest tokens that the guard has seen. */
+final class FenceSample {
+
+    private static final long SEEN = Long.MAX_VALUE - 1_024;
+
+    private FenceSample() {}
+
+    static void check(Product product) {
+        LockSamples.RESOURCES.forEach(resource -> check(product, resource, SEEN));
+    }
+
+    static void isKept(Product product) {
+        for (Resource resource : LockSamples.RESOURCES) {
+            assertThatThrownBy(() -> check(product, resource, SEEN - 1))
+                    .as("write to " + resource + " with an older token")
+                    .isInstanceOf(StaleTokenException.class);
+            assertThatCode(() -> check(product, resource, SEEN))
+                    .as("write to " + resource + " with the same token")
+                    .doesNotThrowAnyException();
+        }
+    }
+
+    private static void check(Product product, Resource resource, long token) {
+        new TransactionTemplate(new DataSourceTransactionManager(product.database()))
+                .executeWithoutResult(transaction -> product.guard().check(resource, new FencingToken(token)));
+    }
+}

@@ -1,0 +1,47 @@
+package io.coordination.compatibility.data;
+
+import static io.coordination.compatibility.data.Product.BOX_A;
+import static io.coordination.compatibility.data.Product.BOX_B;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.causal.MessageId;
+import io.coordination.jdbc.JdbcInbox;
+import java.util.List;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+
+/** The last messages that subscribers have handled. */
+final class InboxSample {
+
+    private static final List<String> SUBSCRIBERS = List.of("mails", "sums für 'Kasse'");
+    private static final List<MessageId> LAST =
+            List.of(new MessageId(BOX_A, Long.MAX_VALUE - 1), new MessageId(BOX_B, 4));
+
+    private InboxSample() {}
+
+    static void handle(Product product) throws Exception {
+        for (String subscriber : SUBSCRIBERS) {
+            for (MessageId message : LAST) {
+                assertThat(isHandledNow(product, subscriber, message)).isTrue();
+            }
+        }
+    }
+
+    static void isKept(Product product) throws Exception {
+        for (String subscriber : SUBSCRIBERS) {
+            for (MessageId last : LAST) {
+                assertThat(isHandledNow(product, subscriber, last))
+                        .as(subscriber + " handles " + last + " again")
+                        .isFalse();
+                MessageId next = new MessageId(last.sender(), last.number() + 1);
+                assertThat(isHandledNow(product, subscriber, next))
+                        .as(subscriber + " handles " + next)
+                        .isTrue();
+            }
+        }
+    }
+
+    static boolean isHandledNow(Product product, String subscriber, MessageId message) throws Exception {
+        return new JdbcInbox(product.database(), new DataSourceTransactionManager(product.database()), BOX_A.nodeId())
+                .handleOnce(subscriber, message, () -> {});
+    }
+}

@@ -1,0 +1,43 @@
+package io.coordination.compatibility.data;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.core.HashOperations;
+import org.springframework.data.redis.core.StringRedisTemplate;
+
+/** The keys in a Redis. Each has a hash: its sample has the key in brackets, and a line for each field. Further lines of a value begin with a tab. */
+record Keys(RedisConnectionFactory connections) implements Store {
+
+    @Override
+    public void save(Path sample, Build writer) throws Exception {
+        StringRedisTemplate redis = new StringRedisTemplate(connections);
+        HashOperations<String, String, String> hashes = redis.opsForHash();
+        List<String> lines = new ArrayList<>();
+        for (String key : new TreeSet<>(Objects.requireNonNull(redis.keys("*")))) {
+            lines.add("[" + key + "]");
+            new TreeMap<>(hashes.entries(key))
+                    .forEach((field, value) -> lines.add(field + "=" + value.replace("\n", "\n\t")));
+        }
+        Files.write(sample, lines);
+    }
+
+    @Override
+    public void load(Path sample) throws Exception {
+        HashOperations<String, String, String> hashes = new StringRedisTemplate(connections).opsForHash();
+        String key = "";
+        for (String line : Files.readString(sample).split("\n(?!\t)")) {
+            if (line.startsWith("[")) {
+                key = line.substring(1, line.length() - 1);
+            } else {
+                int end = line.indexOf('=');
+                hashes.put(key, line.substring(0, end), line.substring(end + 1).replace("\n\t", "\n"));
+            }
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package io.coordination.compatibility.data;
+
+import static io.coordination.compatibility.data.Product.BOX_A;
+import static io.coordination.compatibility.data.Product.BOX_B;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.lock.AcquireAnswer;
+import io.coordination.lock.AcquireAnswer.Busy;
+import io.coordination.lock.AcquireAnswer.Granted;
+import io.coordination.lock.BlockingLeaseStore;
+import io.coordination.lock.Holder;
+import io.coordination.lock.LeaseRequest;
+import io.coordination.lock.RenewAnswer;
+import io.coordination.lock.RenewAnswer.Renewed;
+import io.coordination.lock.Resource;
+import io.coordination.lock.Ticket;
+import io.coordination.time.Moment;
+import java.time.Duration;
+import java.util.List;
+
+/** Locks that an instance holds, and for which others wait. */
+final class LockSamples {
+
+    /** A lease that is held whenever a sample is read. */
+    static final Duration FOR_A_CENTURY = Duration.ofDays(36_500);
+
+    /** A lease that is over whenever a sample is read, also where the clock is wrong by years. */
+    static final Duration UNTIL_HALF_A_CENTURY_AGO = Duration.ofDays(-18_250);
+
+    /** Databases may take some of them for the same text. */
+    static final List<Resource> RESOURCES = List.of(
+            Resource.named("report"),
+            Resource.of("seat", "A-12"),
+            Resource.of("seat", "a-12"),
+            Resource.of("seat", "A-12 "),
+            Resource.of("Sitz für 界 🔑", "'1'; -- \"\\\" %_:{}?"),
+            Resource.of("n".repeat(200), "ä".repeat(312)));
+
+    private static final Resource WAITED_FOR = Resource.of("queue", "1");
+    private static final Resource OF_BOTH = Resource.named("backup");
+    private static final Resource EXPIRED = Resource.of("expired", "1");
+
+    private static final Ticket FIRST = new Ticket(1_783_000_000_000_001L, BOX_A);
+    private static final Ticket SECOND = new Ticket(1_783_000_000_000_002L, BOX_B);
+    private static final Ticket THIRD = new Ticket(1_783_000_000_000_003L, BOX_B);
+
+    private LockSamples() {}
+
+    static void hold(Product product) throws Exception {
+        for (Resource resource : RESOURCES) {
+            hold(product.leases(), resource);
+        }
+    }
+
+    static void areHeld(Product product) throws Exception {
+        BlockingLeaseStore leases = product.leases();
+        for (Resource resource : RESOURCES) {
+            long token = endHeld(leases, resource);
+            assertThat(granted(leases, request(resource, SECOND, FOR_A_CENTURY)))
+                    .as("next token of " + resource)
+                    .isGreaterThan(token);
+        }
+    }
+
+    static void holdInBoth(Product product) throws Exception {
+        hold(product.leases(), OF_BOTH);
+        granted(otherApplication(product), request(OF_BOTH, THIRD, FOR_A_CENTURY));
+    }
+
+    static void areHeldInBoth(Product product) throws Exception {
+        endHeld(product.leases(), OF_BOTH);
+        assertThat(otherApplication(product).renew(request(OF_BOTH, THIRD, FOR_A_CENTURY)))
+                .as("renewal of " + OF_BOTH + " in the other application")
+                .isInstanceOf(Renewed.class);
+    }
+
+    private static BlockingLeaseStore otherApplication(Product product) throws Exception {
+        return new Product(product.connections(), "bar für 'Gäste'").leases();
+    }
+
+    static void queue(Product product) throws Exception {
+        BlockingLeaseStore leases = product.leases();
+        hold(leases, WAITED_FOR);
+        for (Ticket waiting : List.of(SECOND, THIRD)) {
+            assertThat(leases.acquire(request(WAITED_FOR, waiting, FOR_A_CENTURY)))
+                    .isInstanceOf(Busy.class);
+        }
+    }
+
+    static void areQueued(Product product) throws Exception {
+        BlockingLeaseStore leases = product.leases();
+        LeaseRequest holder = request(WAITED_FOR, FIRST, FOR_A_CENTURY);
+        assertThat(leases.renew(holder))
+                .as("renewal of a lock for which others wait")
+                .isEqualTo(new Renewed(holder.sentAt(), true));
+        leases.release(WAITED_FOR, FIRST);
+        granted(leases, request(WAITED_FOR, SECOND, FOR_A_CENTURY));
+    }
+
+    static void expire(Product product) throws Exception {
+        granted(product.leases(), request(EXPIRED, FIRST, UNTIL_HALF_A_CENTURY_AGO));
+    }
+
+    static void isExpired(Product product) throws Exception {
+        BlockingLeaseStore leases = product.leases();
+        LeaseRequest before = request(EXPIRED, FIRST, UNTIL_HALF_A_CENTURY_AGO);
+        long token = granted(leases, before);
+        assertThat(granted(leases, request(EXPIRED, SECOND, FOR_A_CENTURY)))
+                .as("next token of " + EXPIRED)
+                .isGreaterThan(token);
+        assertThat(leases.renew(before)).as("renewal of the lease before").isEqualTo(new RenewAnswer.NotHeld());
+    }
+
+    /** The name of the thread says the token, so that {@link #endHeld} knows it. */
+    static void hold(BlockingLeaseStore leases, Resource resource) throws Exception {
+        long token = granted(leases, request(resource, FIRST, FOR_A_CENTURY));
+        granted(leases, new LeaseRequest(resource, FIRST, FOR_A_CENTURY, holder(token), new Moment(0, 0)));
+    }
+
+    /** Ends a lease that has to be held until then, and returns its token base. */
+    static long endHeld(BlockingLeaseStore leases, Resource resource) throws Exception {
+        LeaseRequest holder = request(resource, FIRST, FOR_A_CENTURY);
+        assertThat(leases.renew(holder)).as("renewal of " + resource).isEqualTo(new Renewed(holder.sentAt(), false));
+        AcquireAnswer other = ask(leases, resource);
+        leases.release(resource, SECOND);
+        long token = granted(leases, holder);
+        assertThat(other)
+                .as("answer to another instance that wants " + resource)
+                .isInstanceOfSatisfying(
+                        Busy.class,
+                        busy -> assertThat(busy.holder())
+                                .isEqualTo(holder(token).toString()));
+        leases.release(resource, FIRST);
+        return token;
+    }
+
+    /** What another instance is told that wants a lock. */
+    static AcquireAnswer ask(BlockingLeaseStore leases, Resource resource) throws Exception {
+        return leases.acquire(request(resource, SECOND, FOR_A_CENTURY));
+    }
+
+    private static long granted(BlockingLeaseStore leases, LeaseRequest request) throws Exception {
+        AcquireAnswer answer = leases.acquire(request);
+        assertThat(answer)
+                .as("answer to " + request.holder() + ", which wants " + request.resource())
+                .isInstanceOf(Granted.class);
+        return ((Granted) answer).tokenBase();
+    }
+
+    private static Holder holder(long token) {
+        return new Holder(FIRST.owner(), "worker é, token " + token);
+    }
+
+    private static LeaseRequest request(Resource resource, Ticket ticket, Duration lease) {
+        return new LeaseRequest(resource, ticket, lease, new Holder(ticket.owner(), "worker"), new Moment(0, 0));
+    }
+}

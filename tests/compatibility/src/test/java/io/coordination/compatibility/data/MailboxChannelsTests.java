@@ -1,0 +1,60 @@
+package io.coordination.compatibility.data;
+
+import static io.coordination.compatibility.data.Product.BOX_A;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.discovery.Mailbox;
+import io.coordination.jdbc.PostgresWakeUps;
+import io.coordination.redis.RedisMailbox;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** Packets that the store does not keep. Copies of 0.2 send them to these channels, and listen there. */
+class MailboxChannelsTests {
+
+    private final List<String> received = new CopyOnWriteArrayList<>();
+
+    @Test
+    void postgresNotifiesTheChannelOfTheAddress() throws Exception {
+        DataSource database = (DataSource) StoreKind.POSTGRESQL.create().connections();
+        try (PostgresWakeUps wakeUps = new PostgresWakeUps(database, BOX_A, Duration.ofSeconds(30))) {
+            assertArrives(
+                    wakeUps.mailbox(),
+                    address -> new JdbcTemplate(database)
+                            .queryForList("select pg_notify(?, 'released')", "coordination_" + address));
+        }
+    }
+
+    @Test
+    void redisPublishesToTheChannelOfTheAddress() throws Exception {
+        var redis = (RedisConnectionFactory) StoreKind.REDIS.create().connections();
+        RedisMailbox mailbox = new RedisMailbox(redis, "coordination:box-office");
+        mailbox.start();
+        try {
+            assertArrives(
+                    mailbox,
+                    address -> new StringRedisTemplate(redis)
+                            .convertAndSend("coordination:box-office:mailbox:" + address, "released"));
+        } finally {
+            mailbox.stop();
+        }
+    }
+
+    private void assertArrives(Mailbox mailbox, Consumer<String> sendAsReleased) {
+        mailbox.open(received::add);
+        // Packets are lost until the mailbox listens
+        Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            sendAsReleased.accept(mailbox.address());
+            mailbox.send(List.of(new Mailbox.Packet(mailbox.address(), "today")));
+            assertThat(received).contains("released", "today");
+        });
+    }
+}

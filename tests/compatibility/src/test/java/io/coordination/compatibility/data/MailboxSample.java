@@ -1,0 +1,44 @@
+package io.coordination.compatibility.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.discovery.Mailbox;
+import io.coordination.jdbc.MailboxTable;
+import io.coordination.jdbc.TableMailbox;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** Packets that wait in the table for a copy without a direct link. */
+final class MailboxSample {
+
+    private static final String RECEIVER = "0123456789abcdef0123456789abcdef";
+    private static final List<String> TEXTS = List.of("first AAE+/w==", "second ");
+
+    private MailboxSample() {}
+
+    static void send(Product product) {
+        mailbox(product)
+                .send(TEXTS.stream()
+                        .map(text -> new Mailbox.Packet(RECEIVER, text))
+                        .toList());
+    }
+
+    static void arrives(Product product) {
+        Mailbox mailbox = mailbox(product);
+        // Each mailbox draws its own address
+        new JdbcTemplate(product.database())
+                .update("update coordination_mailbox set receiver = ? where receiver = ?", mailbox.address(), RECEIVER);
+        List<String> received = new ArrayList<>();
+        mailbox.open(received::add);
+        mailbox.poll();
+        mailbox.poll();
+        assertThat(received).as("packets").isEqualTo(TEXTS);
+    }
+
+    private static Mailbox mailbox(Product product) {
+        return new TableMailbox(
+                product.database(), new MailboxTable(MailboxTable.DEFAULT_NAME), Duration.ofSeconds(30));
+    }
+}

@@ -1,0 +1,74 @@
+package io.coordination.compatibility.data;
+
+import io.coordination.ProcessId;
+import io.coordination.jdbc.FenceTable;
+import io.coordination.jdbc.JdbcFencingGuard;
+import io.coordination.jdbc.JdbcLeaseStore;
+import io.coordination.jdbc.JdbcStateStore;
+import io.coordination.jdbc.LockTable;
+import io.coordination.jdbc.StateTable;
+import io.coordination.lock.BlockingLeaseStore;
+import io.coordination.lock.SharedWakeUps;
+import io.coordination.redis.RedisLeaseStore;
+import io.coordination.redis.RedisStateStore;
+import io.coordination.state.SharedStateStore;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import javax.sql.DataSource;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+
+/** The product on one store, as {@link Store#connections()} has it. Without an application it uses only constructors of 0.1. */
+record Product(Object connections, String application) {
+
+    static final ProcessId BOX_A = new ProcessId("box-a", 1_783_000_000_000L);
+    static final ProcessId BOX_B = new ProcessId("Kasse Süd", 1_783_000_100_000L);
+
+    String prefix() {
+        return "coordination:" + (application.isEmpty() ? Build.APPLICATION : application);
+    }
+
+    LockTable lockTable() {
+        return application.isEmpty()
+                ? new LockTable(LockTable.DEFAULT_NAME)
+                : new LockTable(LockTable.DEFAULT_NAME, application);
+    }
+
+    JdbcFencingGuard guard() {
+        return application.isEmpty()
+                ? new JdbcFencingGuard(database())
+                : new JdbcFencingGuard(database(), new FenceTable(FenceTable.DEFAULT_NAME, application));
+    }
+
+    BlockingLeaseStore leases() throws SQLException {
+        if (connections instanceof RedisConnectionFactory redis) {
+            return new RedisLeaseStore(redis, prefix(), 0);
+        }
+        JdbcLeaseStore leases = new JdbcLeaseStore(
+                database(),
+                lockTable(),
+                Duration.ofSeconds(30),
+                // Without wake-ups it does not tell whether others wait
+                new SharedWakeUps(BOX_A, text -> {}));
+        // As at each start
+        leases.check();
+        return leases;
+    }
+
+    SharedStateStore states() {
+        if (connections instanceof RedisConnectionFactory redis) {
+            return new RedisStateStore(redis, prefix());
+        }
+        return application.isEmpty()
+                ? new JdbcStateStore(database())
+                : new JdbcStateStore(database(), new StateTable(StateTable.DEFAULT_NAME, application));
+    }
+
+    DataSource database() {
+        return (DataSource) connections;
+    }
+
+    Path directory() {
+        return (Path) connections;
+    }
+}

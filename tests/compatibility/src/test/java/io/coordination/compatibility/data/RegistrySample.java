@@ -1,0 +1,53 @@
+package io.coordination.compatibility.data;
+
+import static io.coordination.compatibility.data.Product.BOX_A;
+import static io.coordination.compatibility.data.Product.BOX_B;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.coordination.discovery.Registry;
+import io.coordination.jdbc.JdbcRegistry;
+import io.coordination.redis.RedisRegistry;
+import java.time.Duration;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+
+/** The entries through which copies find each other. */
+final class RegistrySample {
+
+    private static final String CLUSTER = "Kasse";
+    private static final String RUNNING = "0123456789abcdef0123456789abcdef";
+    private static final String DETAILS = "1 MCowBQYDK2VuAyEA3p7bfXt9wbTTW2HC7OQ1Nz+DQ8hbeGdNrfx+FG+IK08= " + RUNNING
+            + " ws://[::1]:4711 ws://127.0.0.1:4711";
+
+    private RegistrySample() {}
+
+    static void register(Product product) {
+        registry(product, CLUSTER).put(RUNNING, BOX_B, DETAILS, LockSamples.FOR_A_CENTURY);
+        registry(product, CLUSTER).put("e".repeat(32), BOX_A, "1 expired", LockSamples.UNTIL_HALF_A_CENTURY_AGO);
+        registry(product, "staging").put("f".repeat(32), BOX_A, "1 staging", LockSamples.FOR_A_CENTURY);
+    }
+
+    static void isListed(Product product) {
+        Registry registry = registry(product, CLUSTER);
+        assertThat(registry.list())
+                .as("registered copies")
+                .extracting(
+                        Registry.Entry::process,
+                        Registry.Entry::details,
+                        entry -> Duration.ofNanos((entry.until() - entry.since()) * 1_000)
+                                .toDays())
+                .containsExactly(tuple(BOX_B, DETAILS, LockSamples.FOR_A_CENTURY.toDays()));
+        registry.remove(RUNNING);
+        assertThat(registry.list()).as("registered copies after a removal").isEmpty();
+        assertThat(registry(product, "staging").list())
+                .as("registered copies of another cluster")
+                .extracting(Registry.Entry::process)
+                .containsExactly(BOX_A);
+    }
+
+    private static Registry registry(Product product, String cluster) {
+        return product.connections() instanceof RedisConnectionFactory redis
+                ? new RedisRegistry(redis, product.prefix(), cluster)
+                : new JdbcRegistry(product.database(), product.lockTable(), cluster, Duration.ofSeconds(30));
+    }
+}

@@ -1,0 +1,107 @@
+package io.coordination.compatibility.data;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+
+/** What one build stores, and what another one has to find. Both run this code, so it uses only what the first release of its format has. */
+enum Sample {
+    LOCK("A lock", LockSamples::hold, LockSamples::areHeld),
+    QUEUE("A lock with waiters", LockSamples::queue, LockSamples::areQueued),
+    EXPIRED_LOCK("An expired lock", LockSamples::expire, LockSamples::isExpired),
+    LEADER("The lock of a leader", LeaderSample::lead, LeaderSample::isFollowed),
+    STATE("A state", StateSamples::change, StateSamples::goesOn),
+    LABELLED_STATE("A state that prints as a label", StateSamples::pack, StateSamples::isPacked),
+    BEGUN("A transition of a running instance", StateSamples::begin, StateSamples::isLeftAlone),
+    ABANDONED("A transition of a killed instance", StateSamples::abandon, StateSamples::isUndone),
+    FENCE("A token of the guard", FenceSample::check, FenceSample::isKept, DataSource.class),
+    INBOX("A handled message", InboxSample::handle, InboxSample::isKept, DataSource.class),
+    NODE("The memory of an instance", NodeSample::store, NodeSample::isKept, Path.class),
+    // Lambdas, as a method reference would load types that 0.1 lacks
+    REGISTRATION(
+            "The registration of a copy",
+            2,
+            product -> RegistrySample.register(product),
+            product -> RegistrySample.isListed(product),
+            DataSource.class,
+            RedisConnectionFactory.class),
+    OUTBOX(
+            "A durable message",
+            2,
+            product -> OutboxSample.add(product),
+            product -> OutboxSample.isTakenOver(product),
+            DataSource.class),
+    DURABLE_INBOX(
+            "A handled durable message",
+            2,
+            product -> OutboxSample.handle(product),
+            product -> OutboxSample.staysHandled(product),
+            DataSource.class),
+    MAILBOX(
+            "A packet for a copy",
+            2,
+            product -> MailboxSample.send(product),
+            product -> MailboxSample.arrives(product),
+            DataSource.class),
+    TWO_APPLICATIONS(
+            "A lock of each of two applications",
+            2,
+            LockSamples::holdInBoth,
+            LockSamples::areHeldInBoth,
+            DataSource.class,
+            RedisConnectionFactory.class);
+
+    private final String what;
+    private final int firstFormat;
+    private final Step write;
+    private final Step check;
+    private final List<Class<?>> stores;
+
+    Sample(String what, Step write, Step check) {
+        this(what, write, check, DataSource.class, RedisConnectionFactory.class);
+    }
+
+    Sample(String what, Step write, Step check, Class<?>... stores) {
+        this(what, 1, write, check, stores);
+    }
+
+    /** @param stores types of {@link Store#connections()} */
+    Sample(String what, int firstFormat, Step write, Step check, Class<?>... stores) {
+        this.what = what;
+        this.firstFormat = firstFormat;
+        this.write = write;
+        this.check = check;
+        this.stores = List.of(stores);
+    }
+
+    @FunctionalInterface
+    interface Step {
+
+        void run(Product product) throws Exception;
+    }
+
+    /** Those that a store can have in a format. */
+    static List<Sample> of(Store store, Format format) {
+        return Stream.of(values())
+                .filter(sample -> sample.firstFormat <= format.version())
+                .filter(sample -> sample.stores.stream().anyMatch(type -> type.isInstance(store.connections())))
+                .toList();
+    }
+
+    /** Called by {@link Build#write}. */
+    static void write(String sample, Object connections, String application) throws Exception {
+        valueOf(sample).write.run(new Product(connections, application));
+    }
+
+    /** Called by {@link Build#check}. */
+    static void check(String sample, Object connections, String application) throws Exception {
+        valueOf(sample).check.run(new Product(connections, application));
+    }
+
+    @Override
+    public String toString() {
+        return what;
+    }
+}

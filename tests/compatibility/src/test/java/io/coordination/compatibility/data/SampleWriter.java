@@ -1,0 +1,27 @@
+package io.coordination.compatibility.data;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/** Writes the samples that are missing, each with the first release of its format. It runs only if {@code -Dtest=SampleWriter} names it. */
+class SampleWriter {
+
+    @Test
+    void writeMissingSamples() throws Exception {
+        for (Format format : Format.all()) {
+            for (StoreKind kind : StoreKind.values()) {
+                Path file = format.sample(kind);
+                if (!Files.exists(file)) {
+                    Files.createDirectories(file.getParent());
+                    Store store = kind.create();
+                    store.createTables(format.writer());
+                    for (Sample sample : Sample.of(store, format)) {
+                        format.writer().write(sample, store);
+                    }
+                    store.save(file, format.writer());
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package io.coordination.compatibility.data;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Today's product opens what released states have stored, and they open what it stores: during a rolling update both run. */
+class StoredDataTests {
+
+    static List<Arguments> table() throws Exception {
+        List<Arguments> table = new ArrayList<>();
+        for (Format format : Format.all()) {
+            for (StoreKind kind : StoreKind.values()) {
+                Store old = kind.create();
+                old.load(format.sample(kind));
+                Store current = kind.create();
+                current.createTables(format.writer());
+                for (Sample sample : Sample.of(old, format)) {
+                    table.add(Arguments.of(sample, format.writer(), kind, Build.TODAY, old));
+                    table.add(Arguments.of(sample, Build.TODAY, kind, format.writer(), current));
+                }
+            }
+        }
+        return table;
+    }
+
+    @ParameterizedTest(name = "{0} that {1} wrote in {2} opens with {3}")
+    @MethodSource("table")
+    void dataOpens(Sample sample, Build writer, StoreKind kind, Build reader, Store store) {
+        try {
+            if (writer.equals(Build.TODAY)) {
+                // Released states have created the tables
+                store.createTables(writer);
+                writer.write(sample, store);
+            }
+            reader.check(sample, store);
+        } catch (Exception | AssertionError broken) {
+            throw new AssertionError(
+                    sample + " that " + writer + " wrote in " + kind + " does not open with " + reader + ": "
+                            + broken.getMessage()
+                            + "\nData of released states must open, and they must open today's data during a rolling update. Keep the column, key or file,"
+                            + " or add a migration with a test.",
+                    broken);
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.coordination.compatibility.data;
+
+import io.coordination.jdbc.FenceTable;
+import io.coordination.jdbc.InboxTable;
+import io.coordination.jdbc.LockTable;
+import io.coordination.jdbc.MailboxTable;
+import io.coordination.jdbc.OutboxTable;
+import io.coordination.jdbc.StateTable;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.sql.DataSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/**
+ * The tables in a database. Their sample has the statements that create them, and one for each row.
+ *
+ * @param doubled characters that are written twice within a text
+ */
+record Tables(DataSource connections, String doubled) implements Store {
+
+    private static final List<String> SCRIPTS = List.of(
+            LockTable.SCRIPT,
+            StateTable.SCRIPT,
+            FenceTable.SCRIPT,
+            InboxTable.SCRIPT,
+            OutboxTable.SCRIPT,
+            MailboxTable.SCRIPT);
+    private static final Pattern TABLE = Pattern.compile("create table if not exists (\\w+)");
+    private static final String END = ";\n";
+
+    @Override
+    public void createTables(Build build) throws Exception {
+        run(scripts(build));
+    }
+
+    @Override
+    public void save(Path sample, Build writer) throws Exception {
+        StringBuilder sql = new StringBuilder(scripts(writer));
+        for (String name :
+                TABLE.matcher(sql).results().map(table -> table.group(1)).toList()) {
+            new JdbcTemplate(connections)
+                    .query("select * from " + name + " order by 2, 3, 1", (row, number) -> insert(name, row))
+                    .forEach(sql::append);
+        }
+        Files.writeString(sample, sql);
+    }
+
+    @Override
+    public void load(Path sample) throws Exception {
+        run(Files.readString(sample));
+    }
+
+    private static String scripts(Build build) throws Exception {
+        StringBuilder sql = new StringBuilder();
+        for (String script : SCRIPTS) {
+            try (InputStream text = build.classes().getResourceAsStream(script)) {
+                // Earlier releases have fewer tables
+                if (text != null) {
+                    sql.append(new String(text.readAllBytes(), StandardCharsets.UTF_8));
+                }
+            }
+        }
+        return sql.toString();
+    }
+
+    private void run(String sql) {
+        for (String statement : sql.split(END)) {
+            new JdbcTemplate(connections).execute(statement);
+        }
+    }
+
+    private String insert(String table, ResultSet row) throws SQLException {
+        List<String> values = new ArrayList<>();
+        for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+            values.add(
+                    row.getObject(i) == null || row.getObject(i) instanceof Number
+                            ? row.getString(i)
+                            : quoted(row.getString(i)));
+        }
+        return "insert into " + table + " values (" + String.join(", ", values) + ")" + END;
+    }
+
+    private String quoted(String text) {
+        String quoted = text;
+        for (String each : doubled.split("")) {
+            quoted = quoted.replace(each, each + each);
+        }
+        return "'" + quoted + "'";
+    }
+}

@@ -1,0 +1,129 @@
+package io.coordination.compatibility.description;
+
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.operation.Operation;
+import io.coordination.state.AtomicStateManager;
+import io.coordination.test.network.Ports;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/**
+ * Two of the three instances that are listed. One of them is in the middle of everything. Beside them run two copies
+ * that link through a database. Only what is published is called here, as the jars of a release run it too.
+ */
+final class BoxOffices implements AutoCloseable {
+
+    private static final Resource PRINTER = Resource.named("printer");
+
+    private final Ports ports = new Ports(ProcessHandle.current().pid());
+    private final List<String> members = Stream.of("box-a", "box-b", "box-c")
+            .map(node -> "--coordination.peers.members." + node + "=ws://localhost:" + ports.next())
+            .toList();
+    private final ConfigurableApplicationContext other = member(
+            WebApplicationType.NONE,
+            "--coordination.node-id=box-b",
+            "--coordination.election.groups.expiry.may-lead=false");
+    private final ConfigurableApplicationContext busy = member(
+            WebApplicationType.SERVLET,
+            "--coordination.node-id=box-a",
+            "--coordination.election.groups.expiry.may-lead=true");
+    private final ConfigurableApplicationContext otherCopy = copy("copy-b", WebApplicationType.NONE);
+    private final ConfigurableApplicationContext copy = copy("copy-a", WebApplicationType.SERVLET);
+    private final CountDownLatch closing = new CountDownLatch(1);
+    private final Lease printer = other.getBean(DistributedLockManager.class).acquire(PRINTER);
+
+    BoxOffices() throws InterruptedException {}
+
+    private ConfigurableApplicationContext member(WebApplicationType type, String... own) {
+        return application(type)
+                .properties(
+                        "coordination.peers.address=localhost",
+                        "coordination.peers.secret=a secret for tests only",
+                        "coordination.peers.workers=false",
+                        "coordination.peers.fresh=true",
+                        "coordination.operations.concurrency=4")
+                .run(Stream.concat(members.stream(), Stream.of(own)).toArray(String[]::new));
+    }
+
+    private static ConfigurableApplicationContext copy(String node, WebApplicationType type) {
+        return application(type)
+                .run(
+                        "--coordination.node-id=" + node,
+                        "--coordination.store=jdbc",
+                        "--coordination.peers.direct=false",
+                        "--coordination.messages.topics.shipments.publish=durable",
+                        "--spring.datasource.url=jdbc:h2:mem:copies;DB_CLOSE_DELAY=-1");
+    }
+
+    private static SpringApplicationBuilder application(WebApplicationType type) {
+        return new SpringApplicationBuilder(BoxOffice.class)
+                .web(type)
+                .properties(
+                        "spring.application.name=box-office",
+                        "spring.main.banner-mode=off",
+                        "spring.application.version=1.0",
+                        "server.port=0",
+                        "server.address=localhost",
+                        "management.endpoints.web.exposure.include=coordination,coordinationpage,deadletters,health,lockrelease",
+                        "management.endpoint.health.show-details=always",
+                        "management.endpoint.lockrelease.access=unrestricted",
+                        "management.endpoint.deadletters.access=unrestricted",
+                        "coordination.page.actions=true",
+                        "coordination.page.slow=1s",
+                        "coordination.websocket.span-instances=true");
+    }
+
+    ConfigurableApplicationContext copy() {
+        return copy;
+    }
+
+    @SuppressWarnings("unchecked")
+    ConfigurableApplicationContext busy() throws InterruptedException {
+        AtomicOperationExecutor operations = busy.getBean(AtomicOperationExecutor.class);
+        operations.submit(Operation.of("sell", context -> closing.await(1, TimeUnit.HOURS))
+                .withId("sell-12")
+                .withKey("12")
+                .withTimeout(null)
+                .withLock(Resource.of("seat", "12"), LockOptions.defaults()));
+        operations.submit(Operation.of("print", context -> "")
+                .withTimeout(null)
+                .withLock(PRINTER, LockOptions.defaults().withWaitAtMost(Duration.ofHours(1))));
+        operations.submit(Operation.of("mail", context -> "").dependsOn("sell-12"));
+        operations.submit(Operation.of("charge", context -> {
+                    context.execute(Operation.of("reserve", nested -> "").withRollback(undo -> {}));
+                    throw new IllegalStateException("The card has expired.");
+                })
+                .withOptions(options -> options.withRollbackAttempts(1))
+                .withRollback(undo -> {
+                    throw new IllegalStateException("The bank does not answer.");
+                }));
+
+        AtomicStateManager<String, String> sale = busy.getBean("sale", AtomicStateManager.class);
+        sale.fire("close");
+        sale.fire("open");
+
+        busy.getBean(CrossInstanceSynchronizer.class).publish("sold", "12");
+        return busy;
+    }
+
+    @Override
+    public void close() {
+        printer.close();
+        closing.countDown();
+        busy.close();
+        other.close();
+        copy.close();
+        otherCopy.close();
+    }
+}

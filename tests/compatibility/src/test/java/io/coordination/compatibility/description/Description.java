@@ -1,0 +1,49 @@
+package io.coordination.compatibility.description;
+
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** What an application can configure, replace and observe with the product that is on the class path. */
+final class Description {
+
+    private final ConfigurableApplicationContext application;
+    private final ConfigurableApplicationContext copy;
+    private final Endpoints endpoints;
+    private final SortedSet<Fact> constant;
+
+    Description(BoxOffices instances) throws InterruptedException {
+        this.application = instances.busy();
+        this.copy = instances.copy();
+        this.endpoints = new Endpoints(application);
+        this.constant = Stream.of(Properties.facts(), Defaults.facts(), Beans.facts())
+                .flatMap(facts -> facts)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    List<Meter.Id> meters() {
+        return Stream.of(application, copy)
+                .flatMap(each -> each.getBean(MeterRegistry.class).getMeters().stream())
+                .map(Meter::getId)
+                .filter(meter -> meter.getName().startsWith("coordination."))
+                .toList();
+    }
+
+    /** How it is now: while the application runs it gets more to tell. */
+    SortedSet<Fact> facts() throws InterruptedException {
+        return Stream.of(
+                        constant.stream(),
+                        endpoints.facts(),
+                        endpoints.orders(),
+                        new Endpoints(copy).facts(),
+                        Meters.facts(meters()),
+                        application.getBean(Signals.class).facts())
+                .flatMap(facts -> facts)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}

@@ -1,0 +1,68 @@
+package io.coordination.compatibility.description;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+class DescriptionTests {
+
+    /** The release whose jars run instead of today's product, to write down what they are like. */
+    private static final String RECORD = System.getProperty("record");
+
+    private static BoxOffices instances;
+    private static Description description;
+
+    @BeforeAll
+    static void start() throws InterruptedException {
+        instances = new BoxOffices();
+        description = new Description(instances);
+    }
+
+    @AfterAll
+    static void stop() {
+        instances.close();
+    }
+
+    @Test
+    void whatApplicationsRelyOnIsStillThere() throws Exception {
+        if (RECORD != null) {
+            Release.write(RECORD, settled());
+        }
+        List<Release> releases = Release.all();
+
+        assertThat(releases).isNotEmpty();
+        SortedSet<Fact> today = new TreeSet<>();
+        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+            today.addAll(description.facts());
+            assertThat(releases).flatMap(release -> release.brokenBy(today)).isEmpty();
+        });
+    }
+
+    @Test
+    void theManualHasTheMetersOfBusyInstancesAndInventsNone() throws IOException {
+        MetersPage.assertHasTheseAndInventsNone(description.meters());
+    }
+
+    /** Members, elections and messages take a moment until all is told that there is to tell. */
+    private static SortedSet<Fact> settled() {
+        SortedSet<Fact> last = new TreeSet<>();
+        await().atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofSeconds(5))
+                .until(() -> {
+                    SortedSet<Fact> now = description.facts();
+                    boolean isSame = now.equals(last);
+                    last.clear();
+                    last.addAll(now);
+                    return isSame;
+                });
+        return last;
+    }
+}

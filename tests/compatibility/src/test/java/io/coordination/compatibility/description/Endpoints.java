@@ -1,0 +1,99 @@
+package io.coordination.compatibility.description;
+
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.Resource;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.springframework.beans.BeanUtils;
+import org.springframework.boot.actuate.endpoint.annotation.AbstractDiscoveredOperation;
+import org.springframework.boot.actuate.endpoint.invoke.reflect.OperationMethod;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointsSupplier;
+import org.springframework.boot.actuate.endpoint.web.WebOperation;
+import org.springframework.context.ApplicationContext;
+import org.springframework.http.MediaType;
+import org.springframework.web.client.RestClient;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The Actuator endpoints and the health indicator: what they take, and what they answer over HTTP. */
+final class Endpoints {
+
+    private static final Resource TURNSTILE = Resource.named("turnstile");
+
+    private final WebEndpointsSupplier endpoints;
+    private final DistributedLockManager locks;
+    private final RestClient http;
+
+    Endpoints(ApplicationContext application) {
+        endpoints = application.getBean(WebEndpointsSupplier.class);
+        locks = application.getBean(DistributedLockManager.class);
+        http = RestClient.create(
+                "http://localhost:" + application.getEnvironment().getProperty("local.server.port") + "/actuator");
+    }
+
+    Stream<Fact> facts() {
+        return Stream.of(
+                        parameters(),
+                        Json.fields("endpoint coordination", answer(http.get().uri("/coordination"))),
+                        Json.fields("endpoint coordinationpage", page()),
+                        Json.fields(
+                                "health indicator coordination",
+                                answer(http.get().uri("/health/coordination"))))
+                .flatMap(facts -> facts);
+    }
+
+    /** Gives an order to each endpoint that takes some. */
+    Stream<Fact> orders() throws InterruptedException {
+        JsonNode undoAgain = page().path("problems")
+                .valueStream()
+                .map(problem -> problem.path("action"))
+                .filter(action -> action.path("action").asString("").equals("undo-again"))
+                .findFirst()
+                .orElse(JsonMapper.shared().createObjectNode());
+        return Stream.of(
+                        Json.fields("endpoint lockrelease", releaseByForce()),
+                        Json.fields("endpoint coordinationpage", post("/coordinationpage", undoAgain)),
+                        Json.fields("endpoint deadletters", post("/deadletters", Map.of("subscriber", "board"))))
+                .flatMap(facts -> facts);
+    }
+
+    private JsonNode page() {
+        return answer(http.get().uri("/coordinationpage").accept(MediaType.APPLICATION_JSON));
+    }
+
+    private JsonNode post(String path, Object order) {
+        return answer(
+                http.post().uri(path).contentType(MediaType.APPLICATION_JSON).body(order));
+    }
+
+    private Stream<Fact> parameters() {
+        return endpoints.getEndpoints().stream()
+                .flatMap(endpoint -> endpoint.getOperations().stream()
+                        .flatMap(operation -> parameters("endpoint " + endpoint.getEndpointId(), operation)));
+    }
+
+    private static Stream<Fact> parameters(String subject, WebOperation operation) {
+        String verb = operation.getRequestPredicate().getHttpMethod().name();
+        OperationMethod method = ((AbstractDiscoveredOperation) operation).getOperationMethod();
+        return method.getMethod().getDeclaringClass().getName().startsWith("io.coordination.")
+                ? method.getParameters().stream()
+                        .filter(parameter -> BeanUtils.isSimpleValueType(parameter.getType()))
+                        .map(parameter -> new Fact(
+                                subject,
+                                verb + " parameter " + parameter.getName(),
+                                parameter.getType().getSimpleName()))
+                : Stream.empty();
+    }
+
+    private JsonNode releaseByForce() throws InterruptedException {
+        try (Lease lease = locks.acquire(TURNSTILE)) {
+            return post("/lockrelease", Map.of("name", lease.resource().name()));
+        }
+    }
+
+    /** Errors have a body as well, without the fields that are looked for. */
+    private static JsonNode answer(RestClient.RequestHeadersSpec<?> request) {
+        return request.exchange((sent, response) -> JsonMapper.shared().readTree(response.getBody()));
+    }
+}

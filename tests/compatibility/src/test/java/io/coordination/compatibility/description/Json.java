@@ -1,0 +1,53 @@
+package io.coordination.compatibility.description;
+
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** The fields of an answer, with the kind of their values. Where that is a word, the word itself: programs compare it. */
+final class Json {
+
+    private static final Pattern WORD = Pattern.compile("[A-Za-z]+(-[a-z]+)*");
+    private static final Pattern DURATION = Pattern.compile("-?PT.+");
+    private static final Pattern INSTANT = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT.+");
+
+    private Json() {}
+
+    static Stream<Fact> fields(String subject, JsonNode answer) {
+        return answer.propertyStream().flatMap(field -> facts(subject, field.getKey(), field.getValue()));
+    }
+
+    private static Stream<Fact> facts(String subject, String path, JsonNode value) {
+        if (value.isNull()) {
+            return Stream.empty();
+        }
+        if (path.endsWith("[].details")) {
+            // Its keys are captions for people
+            return Stream.of(new Fact(subject, "field " + path, kind(value)));
+        }
+        Stream<Fact> inner = value.isArray()
+                ? value.valueStream().flatMap(row -> facts(subject, path + "[]", row))
+                : value.propertyStream()
+                        .flatMap(field -> facts(subject, path + "." + stable(field.getKey()), field.getValue()));
+        return Stream.concat(
+                Stream.of(new Fact(subject, "field " + path, path.endsWith(".thread") ? "text" : kind(value))), inner);
+    }
+
+    /** Processes are keys too, and have other names each time. */
+    private static String stable(String key) {
+        return key.contains("/") ? "*" : key;
+    }
+
+    private static String kind(JsonNode value) {
+        if (!value.isString()) {
+            return value.isArray() ? "list" : value.isObject() ? "object" : value.isBoolean() ? "boolean" : "number";
+        }
+        String text = value.asString();
+        if (WORD.matcher(text).matches()) {
+            return text;
+        } else if (DURATION.matcher(text).matches()) {
+            return "duration";
+        }
+        return INSTANT.matcher(text).matches() ? "time" : "text";
+    }
+}

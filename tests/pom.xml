@@ -1,0 +1,50 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+    xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+
+    <parent>
+        <groupId>io.coordination</groupId>
+        <artifactId>coordination-parent</artifactId>
+        <version>0.3.0</version>
+    </parent>
+
+    <artifactId>coordination-tests</artifactId>
+    <packaging>pom</packaging>
+
+    <name>Coordination: tests</name>
+    <description>Modules that contain only tests, and are not published</description>
+
+    <modules>
+        <module>simulations</module>
+        <module>compatibility</module>
+    </modules>
+
+    <properties>
+        <maven.install.skip>true</maven.install.skip>
+        <maven.deploy.skip>true</maven.deploy.skip>
+    </properties>
+
+    <build>
+        <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-jar-plugin</artifactId>
+                <configuration>
+                    <skipIfEmpty>true</skipIfEmpty>
+                </configuration>
+            </plugin>
+        </plugins>
+    </build>
+
+    <profiles>
+        <profile>
+            <id>system</id>
+            <modules>
+                <module>system/processes</module>
+                <module>system/sample</module>
+                <module>system/neighbours</module>
+            </modules>
+        </profile>
+    </profiles>
+</project>

@@ -1,0 +1,201 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+    xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+
+    <parent>
+        <groupId>io.coordination</groupId>
+        <artifactId>coordination-tests</artifactId>
+        <version>0.3.0</version>
+    </parent>
+
+    <artifactId>coordination-simulations</artifactId>
+
+    <name>Coordination: simulations</name>
+    <description>The protocols of the core in virtual time: scripts, random walks, mutations and explorations</description>
+
+    <properties>
+        <!-- Long explorations run with the system tests -->
+        <excludedGroups>system</excludedGroups>
+    </properties>
+
+    <dependencies>
+        <dependency>
+            <groupId>io.coordination</groupId>
+            <artifactId>coordination-core</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.coordination</groupId>
+            <artifactId>coordination-test</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.junit.jupiter</groupId>
+            <artifactId>junit-jupiter</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.jetbrains.lincheck</groupId>
+            <artifactId>lincheck</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <!-- Puts mutants in the place of shipped classes -->
+        <dependency>
+            <groupId>net.bytebuddy</groupId>
+            <artifactId>byte-buddy-agent</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <!-- The compiler warns if it cannot read the annotations of that agent -->
+        <dependency>
+            <groupId>com.github.spotbugs</groupId>
+            <artifactId>spotbugs-annotations</artifactId>
+            <version>${spotbugs-annotations.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>ch.qos.logback</groupId>
+            <artifactId>logback-classic</artifactId>
+            <scope>test</scope>
+        </dependency>
+    </dependencies>
+
+    <profiles>
+        <profile>
+            <id>system</id>
+            <properties>
+                <skipTests>false</skipTests>
+                <groups>system</groups>
+                <excludedGroups />
+            </properties>
+        </profile>
+        <profile>
+            <!-- Mutates the rules of leases; see scripts/soak -->
+            <id>pit</id>
+            <properties>
+                <excludedGroups>system,mutations</excludedGroups>
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.pitest</groupId>
+                        <artifactId>pitest-maven</artifactId>
+                        <version>${pitest-maven.version}</version>
+                        <dependencies>
+                            <dependency>
+                                <groupId>org.pitest</groupId>
+                                <artifactId>pitest-junit5-plugin</artifactId>
+                                <version>${pitest-junit5-plugin.version}</version>
+                            </dependency>
+                        </dependencies>
+                        <executions>
+                            <execution>
+                                <id>mutate</id>
+                                <phase>process-test-classes</phase>
+                                <goals>
+                                    <goal>mutationCoverage</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                        <configuration>
+                            <crossModule>true</crossModule>
+                            <targetClasses>
+                                <param>io.coordination.lock.*</param>
+                                <param>io.coordination.time.*</param>
+                            </targetClasses>
+                            <excludedClasses>
+                                <param>io.coordination.lock.*Tests*</param>
+                                <param>io.coordination.lock.Walk*</param>
+                            </excludedClasses>
+                            <excludedTestClasses>
+                                <param>*ConcurrencyTests</param>
+                            </excludedTestClasses>
+                            <targetTests>
+                                <param>io.coordination.lock.*Tests</param>
+                                <param>io.coordination.test.*Tests</param>
+                            </targetTests>
+                            <additionalClasspathElements>
+                                <additionalClasspathElement>${project.basedir}/../../coordination-core/target/test-classes</additionalClasspathElement>
+                            </additionalClasspathElements>
+                            <jvmArgs>
+                                <jvmArg>-Dwalk.seeds=200</jvmArg>
+                                <jvmArg>-Dnames.count=2000</jvmArg>
+                            </jvmArgs>
+                            <threads>2</threads>
+                            <timeoutConstant>8000</timeoutConstant>
+                            <outputFormats>
+                                <param>HTML</param>
+                                <param>CSV</param>
+                            </outputFormats>
+                            <timestampedReports>false</timestampedReports>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
+            <!-- Compiles what runs under jcstress, and writes down the class path to run it with: scripts/soak lockfree -->
+            <id>jcstress</id>
+            <dependencies>
+                <dependency>
+                    <groupId>org.openjdk.jcstress</groupId>
+                    <artifactId>jcstress-core</artifactId>
+                    <version>${jcstress.version}</version>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-compiler-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>compile-jcstress</id>
+                                <phase>test-compile</phase>
+                                <goals>
+                                    <goal>testCompile</goal>
+                                </goals>
+                                <configuration>
+                                    <compileSourceRoots>
+                                        <compileSourceRoot>${project.basedir}/src/jcstress/java</compileSourceRoot>
+                                    </compileSourceRoots>
+                                    <generatedTestSourcesDirectory>${project.build.directory}/generated-test-sources/jcstress</generatedTestSourcesDirectory>
+                                    <annotationProcessorPaths combine.self="override">
+                                        <path>
+                                            <groupId>org.openjdk.jcstress</groupId>
+                                            <artifactId>jcstress-core</artifactId>
+                                            <version>${jcstress.version}</version>
+                                        </path>
+                                    </annotationProcessorPaths>
+                                    <compilerArgs combine.self="override">
+                                        <arg>-Xlint:all,-processing</arg>
+                                        <arg>-Werror</arg>
+                                    </compilerArgs>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-dependency-plugin</artifactId>
+                        <version>${maven-dependency-plugin.version}</version>
+                        <executions>
+                            <execution>
+                                <id>class-path</id>
+                                <phase>test-compile</phase>
+                                <goals>
+                                    <goal>build-classpath</goal>
+                                </goals>
+                                <configuration>
+                                    <outputFile>${project.build.directory}/jcstress.classpath</outputFile>
+                                    <includeScope>test</includeScope>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+    </profiles>
+</project>

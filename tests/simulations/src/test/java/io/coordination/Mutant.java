@@ -1,0 +1,141 @@
+package io.coordination;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.lang.instrument.ClassDefinition;
+import java.lang.instrument.UnmodifiableClassException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.tools.FileObject;
+import javax.tools.ForwardingJavaFileManager;
+import javax.tools.JavaCompiler;
+import javax.tools.JavaFileManager;
+import javax.tools.JavaFileObject;
+import javax.tools.SimpleJavaFileObject;
+import javax.tools.ToolProvider;
+import net.bytebuddy.agent.ByteBuddyAgent;
+
+/**
+ * The core with a fault in its source. While it runs, it replaces the shipped classes for all threads of this JVM.
+ * An edit may change the bodies of methods, but may not add or remove a field, a method or a lambda.
+ */
+public record Mutant(List<Edit> edits) {
+
+    /** The core as it is shipped. */
+    public static final Mutant NONE = new Mutant(List.of());
+
+    private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
+    private static final JavaFileManager FILES = COMPILER.getStandardFileManager(null, null, null);
+
+    private record Edit(Class<?> type, String code, String replacement) {}
+
+    /** Code that runs against a mutant. */
+    public interface Trial<T, X extends Exception> {
+        T run() throws X;
+    }
+
+    /** Replaces code that occurs once, with any line breaks. {@code $0} in the replacement is that code. */
+    public static Mutant of(Class<?> type, String code, String replacement) {
+        return NONE.and(type, code, replacement);
+    }
+
+    public Mutant and(Class<?> type, String code, String replacement) {
+        return new Mutant(Stream.concat(edits.stream(), Stream.of(new Edit(type, code, replacement)))
+                .toList());
+    }
+
+    public <T, X extends Exception> T run(Trial<T, X> trial) throws X {
+        Map<Class<?>, String> sources = new HashMap<>();
+        for (Edit edit : edits) {
+            sources.put(edit.type, edited(sources.computeIfAbsent(edit.type, Mutant::source), edit));
+        }
+        try {
+            sources.forEach((type, source) -> redefine(type, compile(type, source)));
+            return trial.run();
+        } finally {
+            sources.keySet().forEach(type -> redefine(type, shipped(type)));
+        }
+    }
+
+    private static byte[] shipped(Class<?> type) {
+        try (InputStream in = type.getResourceAsStream(type.getSimpleName() + ".class")) {
+            return in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String source(Class<?> type) {
+        Path file = Path.of("coordination-core/src/main/java", type.getName().replace('.', '/') + ".java");
+        try {
+            // Scripts run in the root of the project, and tests in their module
+            return Files.readString(Files.exists(file) ? file : Path.of("../..").resolve(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String edited(String source, Edit edit) {
+        Pattern code = Pattern.compile(edit.code
+                .replace(" ", "")
+                .chars()
+                .mapToObj(Character::toString)
+                .map(Pattern::quote)
+                .collect(Collectors.joining("\\s*")));
+        long places = code.matcher(source).results().count();
+        if (places != 1) {
+            throw new IllegalStateException(edit.type.getName() + " has \"" + edit.code + "\" in " + places
+                    + " places. Let the mutation name one.");
+        }
+        return code.matcher(source).replaceFirst(edit.replacement);
+    }
+
+    private static byte[] compile(Class<?> type, String source) {
+        URI name = URI.create("memory:/" + type.getSimpleName() + ".java");
+        JavaFileObject input = new SimpleJavaFileObject(name, JavaFileObject.Kind.SOURCE) {
+            @Override
+            public CharSequence getCharContent(boolean ignoreErrors) {
+                return source;
+            }
+        };
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        JavaFileManager output = new ForwardingJavaFileManager<>(FILES) {
+            @Override
+            public JavaFileObject getJavaFileForOutput(
+                    Location location, String compiled, JavaFileObject.Kind kind, FileObject sibling) {
+                return new SimpleJavaFileObject(name, kind) {
+                    @Override
+                    public OutputStream openOutputStream() {
+                        return compiled.equals(type.getName()) ? bytes : OutputStream.nullOutputStream();
+                    }
+                };
+            }
+        };
+        StringWriter errors = new StringWriter();
+        List<String> options = List.of("-proc:none", "-source", "17", "-target", "17");
+        if (!COMPILER.getTask(errors, output, null, options, null, List.of(input))
+                .call()) {
+            throw new IllegalStateException("The mutant of " + type.getName() + " does not compile: " + errors);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static void redefine(Class<?> type, byte[] bytes) {
+        try {
+            ByteBuddyAgent.install().redefineClasses(new ClassDefinition(type, bytes));
+        } catch (ClassNotFoundException | UnmodifiableClassException e) {
+            throw new IllegalStateException(type.getName() + " could not be replaced.", e);
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package io.coordination.causal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.coordination.Mutant;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
+
+class CausalWalkTests {
+
+    /** What 1,000 seeds contain at least: walks in which nothing happens show nothing. */
+    private static final Map<String, Long> LEAST = Map.ofEntries(
+            Map.entry("handled", 500_000L),
+            Map.entry("given up", 10_000L),
+            Map.entry("held back", 150_000L),
+            Map.entry("repaired", 40_000L),
+            Map.entry("crashes", 5_000L),
+            Map.entry("cuts", 8_000L),
+            Map.entry("freezes", 500L),
+            Map.entry("taken over", 5_000L),
+            Map.entry("skipped", 2_000L),
+            Map.entry("left SILENT", 3_000L),
+            Map.entry("lost with their sender", 200L),
+            Map.entry("confirmations checked", 10_000L),
+            Map.entry("relations checked", 40_000L));
+
+    @Test
+    void everybodyHandlesEverythingInCausalOrder() {
+        long first = Long.getLong("walk.seed", 0);
+        long seeds = Long.getLong("walk.seed") != null ? 1 : Long.getLong("walk.seeds", 60);
+        Map<String, Long> counts = new TreeMap<>();
+        ListAppender<ILoggingEvent> bugs = new ListAppender<>();
+        bugs.start();
+        Logger runtime = (Logger) LoggerFactory.getLogger("io.coordination.runtime");
+        runtime.addAppender(bugs);
+        for (long seed = first; seed < first + seeds; seed++) {
+            CausalWalk walk = new CausalWalk(seed);
+            walk.run(CausalWalk.STEPS);
+            walk.counts.forEach((what, count) -> counts.merge(what, count, Long::sum));
+        }
+        runtime.detachAppender(bugs);
+        assertThat(bugs.list).isEmpty();
+        System.out.println("causal walks: " + seeds + " seeds, " + counts);
+        if (seeds > 1) {
+            assertThat(perThousand(counts, seeds))
+                    .allSatisfy(
+                            (what, count) -> assertThat(count).as(what).isGreaterThan(LEAST.getOrDefault(what, 0L)));
+            assertThat(counts).containsKeys(LEAST.keySet().toArray(String[]::new));
+        }
+    }
+
+    /** Walks in which messages are skipped, a sender is over, or a process catches up, at a rare moment. */
+    @ParameterizedTest
+    @ValueSource(longs = {1263, 5435, 7592, 12682})
+    void orderHoldsAroundMessagesThatAreGone(long seed) {
+        assertThat(SimulateMessages.violation(seed)).isNull();
+    }
+
+    /** A link returns to a process that has joined or stood still meanwhile. */
+    @ParameterizedTest
+    @ValueSource(longs = {650, 2742, 6138, 9898, 15894})
+    void aProcessThatLinksAgainIsWaitedFor(long seed) {
+        assertThat(SimulateMessages.violation(seed)).isNull();
+    }
+
+    @Test
+    void aPhaseFromAnEarlierLinkIsNoticed() {
+        assertThat(Mutant.of(Broadcast.class, "remote.phase = null;", "").run(() -> SimulateMessages.violation(2742)))
+                .contains("is DELIVERED, but");
+    }
+
+    private static Map<String, Long> perThousand(Map<String, Long> counts, long seeds) {
+        Map<String, Long> scaled = new TreeMap<>();
+        counts.forEach((what, count) -> scaled.put(what, count * 1_000 / seeds));
+        return scaled;
+    }
+}

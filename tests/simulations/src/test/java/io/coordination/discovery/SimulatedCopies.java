@@ -1,0 +1,302 @@
+package io.coordination.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.ProcessId;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.PayloadCodec;
+import io.coordination.causal.Subscriber;
+import io.coordination.causal.SynchronizerBuilder;
+import io.coordination.channel.Member;
+import io.coordination.channel.Pipe;
+import io.coordination.channel.Transport;
+import io.coordination.discovery.Registry.Entry;
+import io.coordination.test.InMemoryNetwork;
+import io.coordination.test.VirtualTime;
+import io.coordination.time.Moment;
+import io.coordination.time.Scheduler;
+import io.coordination.time.TimeSource;
+import java.lang.reflect.Type;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/** Copies of an application in virtual time, with the shipped discovery, links and messages, and a store that may be slow or away. */
+final class SimulatedCopies {
+    final VirtualTime time = new VirtualTime();
+    final InMemoryNetwork network = new InMemoryNetwork(time, time, Duration.ofMillis(1), 100_000_000);
+    final Map<String, Entry> rows = new HashMap<>();
+    final List<Copy> running = new ArrayList<>();
+    final SplittableRandom random;
+
+    boolean storeIsAway;
+    boolean firewallDrops;
+    boolean isPolled;
+    int slowestMillis = 2;
+    long statements;
+
+    /** Changes a packet in the store, or loses it by returning null. */
+    UnaryOperator<String> carrier = text -> text;
+
+    private final Map<String, Copy> mailboxes = new HashMap<>();
+
+    SimulatedCopies(long seed) {
+        random = new SplittableRandom(seed);
+    }
+
+    Copy start(String node) {
+        return start(node, Duration.ZERO);
+    }
+
+    Copy start(String node, Duration clockAhead) {
+        Copy copy = new Copy(node, clockAhead);
+        mailboxes.put(copy.address(), copy);
+        running.add(copy);
+        copy.begin();
+        return copy;
+    }
+
+    void pass(long millis) {
+        time.advance(Duration.ofMillis(millis));
+    }
+
+    /** Each copy publishes, and all hear it within a second. */
+    void assertAllHearAll() {
+        List<String> said = running.stream().map(Copy::say).toList();
+        pass(1_000);
+        for (Copy copy : running) {
+            assertThat(copy.heard)
+                    .as("%s with %s", copy.self, copy.members())
+                    .containsAll(said)
+                    .doesNotHaveDuplicates();
+        }
+    }
+
+    private void statement() {
+        statements++;
+        if (storeIsAway) {
+            throw new IllegalStateException("The store is away.");
+        }
+    }
+
+    final class Copy implements Registry, Mailbox {
+        final ProcessId self;
+        final String host;
+        final Discovery discovery;
+        final List<String> heard = new ArrayList<>();
+        private final CrossInstanceSynchronizer messages;
+        private final Queue<String> packets = new ArrayDeque<>();
+        private final List<Runnable> missed = new ArrayList<>();
+        private Consumer<String> receiver;
+        private boolean isFrozen;
+        private int said;
+
+        Copy(String node, Duration clockAhead) {
+            self = new ProcessId(node, mailboxes.size() + 1);
+            host = "host-" + self.incarnation();
+            TimeSource clock = () -> new Moment(time.nanos(), time.now().micros() + clockAhead.toNanos() / 1_000);
+            Scheduler timer = new Scheduler() {
+                @Override
+                public Scheduled at(long nanos, Runnable task) {
+                    return time.at(nanos, () -> {
+                        if (isFrozen) {
+                            missed.add(task);
+                        } else {
+                            task.run();
+                        }
+                    });
+                }
+
+                @Override
+                public void close() {}
+            };
+            discovery = new Discovery(
+                    self,
+                    "shop",
+                    this,
+                    this,
+                    new Sockets(host),
+                    clock,
+                    timer,
+                    task -> timer.at(time.nanos() + 1_000 + random.nextLong(slowestMillis * 1_000_000L), task));
+            messages = new SynchronizerBuilder(self, new Texts())
+                    .channel(discovery.channel())
+                    .timeSource(clock)
+                    .scheduler(timer)
+                    .workers(task -> timer.at(time.nanos(), task))
+                    .farewell(Duration.ZERO)
+                    .build();
+            messages.subscribe(Subscriber.of("talk", String.class, message -> heard.add(message.payload())));
+        }
+
+        private void begin() {
+            discovery.channel().start();
+            discovery.register().thenRun(messages::start);
+        }
+
+        String say() {
+            String text = "confidential " + self + " " + ++said;
+            messages.tryPublish("talk", text);
+            return text;
+        }
+
+        List<Member> members() {
+            return discovery.channel().members();
+        }
+
+        void stop() {
+            running.remove(this);
+            messages.close();
+            discovery.unregister().thenRun(discovery::leave);
+        }
+
+        void kill() {
+            running.remove(this);
+            freeze();
+        }
+
+        void freeze() {
+            isFrozen = true;
+            network.unplug(host);
+        }
+
+        void thaw() {
+            if (isFrozen) {
+                isFrozen = false;
+                network.plugIn(host);
+                // The network has dropped frames, which TCP does only by breaking
+                network.breakPipes(host);
+                missed.forEach(Runnable::run);
+                missed.clear();
+            }
+        }
+
+        @Override
+        public void put(String id, ProcessId process, String details, Duration lifetime) {
+            statement();
+            long now = time.now().micros();
+            Entry before = rows.get(id);
+            rows.put(
+                    id,
+                    new Entry(
+                            process,
+                            details,
+                            before != null && before.until() > now ? before.since() : now,
+                            now + lifetime.toNanos() / 1_000));
+        }
+
+        @Override
+        public void remove(String id) {
+            statement();
+            rows.remove(id);
+        }
+
+        @Override
+        public List<Entry> list() {
+            statement();
+            return rows.values().stream()
+                    .filter(row -> row.until() > time.now().micros())
+                    .toList();
+        }
+
+        @Override
+        public String address() {
+            return "%032x".formatted(self.incarnation());
+        }
+
+        @Override
+        public void open(Consumer<String> value) {
+            receiver = value;
+        }
+
+        @Override
+        public void send(List<Packet> sent) {
+            statement();
+            for (Packet packet : sent) {
+                Copy to = mailboxes.get(packet.to());
+                String text = carrier.apply(packet.text());
+                if (text != null) {
+                    to.packets.add(text);
+                }
+                if (!isPolled && !to.isFrozen) {
+                    time.at(time.nanos(), to::take);
+                }
+            }
+        }
+
+        @Override
+        public boolean poll() {
+            if (isPolled) {
+                statement();
+                take();
+            }
+            return isPolled;
+        }
+
+        private void take() {
+            while (!packets.isEmpty()) {
+                receiver.accept(packets.remove());
+            }
+        }
+    }
+
+    /** The first of its two addresses never answers. */
+    private final class Sockets implements DirectTransport {
+        private static final URI SILENT = InMemoryNetwork.address("silent");
+        private final String host;
+        private final Transport transport;
+
+        Sockets(String host) {
+            this.host = host;
+            this.transport = network.transport(host);
+        }
+
+        @Override
+        public List<URI> addresses() {
+            return List.of(SILENT, InMemoryNetwork.address(host));
+        }
+
+        @Override
+        public List<URI> toDial(List<URI> registered) {
+            return registered;
+        }
+
+        @Override
+        public void listen(Acceptor acceptor) {
+            transport.listen(acceptor);
+        }
+
+        @Override
+        public void dial(URI address, Pipe.Listener listener) {
+            if (!firewallDrops && !address.equals(SILENT)) {
+                transport.dial(address, listener);
+            }
+        }
+
+        @Override
+        public void close() {
+            transport.close();
+        }
+    }
+
+    private static final class Texts implements PayloadCodec {
+        @Override
+        public byte[] write(Object value) {
+            return value.toString().getBytes(StandardCharsets.UTF_8);
+        }
+
+        @Override
+        public Object read(byte[] bytes, Type type) {
+            return new String(bytes, StandardCharsets.UTF_8);
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package io.coordination.election;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class ElectionWalkTests {
+
+    /** What 1,000 seeds contain at least: walks in which nothing happens show nothing. */
+    private static final Map<String, Long> LEAST = Map.ofEntries(
+            Map.entry("terms", 5_000L),
+            Map.entry("elections", 5_000L),
+            Map.entry("kills", 3_000L),
+            Map.entry("pauses", 3_000L),
+            Map.entry("cuts", 3_000L),
+            Map.entry("step-downs", 300L),
+            Map.entry("hand-overs", 100L),
+            Map.entry("work", 3_000L));
+
+    @Test
+    void oneLeaderAtATimeWhateverHappens() {
+        long first = Long.getLong("walk.seed", 0);
+        long seeds = Long.getLong("walk.seed") != null ? 1 : Long.getLong("walk.seeds", 100);
+        Map<String, Long> counts = new TreeMap<>();
+        for (long seed = first; seed < first + seeds; seed++) {
+            ElectionWalk walk = new ElectionWalk(seed, ElectionWalk.Weakness.NONE);
+            walk.run();
+            walk.counts.forEach((what, count) -> counts.merge(what, count, Long::sum));
+        }
+        System.out.println("election walks: " + seeds + " seeds, " + counts);
+        if (seeds > 1) {
+            LEAST.forEach((what, least) -> assertThat(counts.getOrDefault(what, 0L) * 1_000 / seeds)
+                    .as(what)
+                    .isGreaterThan(least));
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package io.coordination.lock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+
+import io.coordination.Mutant;
+import io.coordination.Mutation;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The rules of locks under random interleavings, and each rule weakened on purpose. {@code -Dwalk.seed=N} runs one seed and
+ * prints its trace; {@code -Dwalk.seeds=N} runs more than the default.
+ */
+class LockWalkTests {
+
+    /** At least three times as many as it takes to notice any weakened rule. */
+    private static final int SEEDS = Integer.getInteger("walk.seeds", 500);
+
+    /** Two leases at once show themselves as such, or by the tokens that come of them. */
+    private static final String OVERLAP = "two holders.*|.*does not rise";
+
+    @Test
+    void noInterleavingBreaksTheRules() {
+        Long one = Long.getLong("walk.seed");
+        Map<String, Integer> counts = new TreeMap<>();
+        for (long seed = one == null ? 0 : one; seed < (one == null ? SEEDS : one + 1); seed++) {
+            try {
+                new Walk(seed, counts, false).run();
+            } catch (RuntimeException violation) {
+                fail(
+                        "seed " + seed + ": " + violation.getMessage() + "\nReproduce with -Dwalk.seed=" + seed + "\n"
+                                + trace(seed),
+                        violation);
+            }
+            if (one != null) {
+                System.out.println(trace(seed));
+            }
+        }
+        System.out.println("walks: " + (one == null ? SEEDS : 1) + ", " + counts);
+        if (one == null) {
+            assertThat(counts.get("grants")).isGreaterThan(SEEDS * 3);
+            assertThat(counts.get("hand-overs")).isGreaterThan(SEEDS / 10);
+            assertThat(counts.get("losses")).isGreaterThan(SEEDS / 4);
+            assertThat(counts.get("crashes")).isGreaterThan(SEEDS);
+            assertThat(counts.get("lost messages")).isGreaterThan(SEEDS);
+            assertThat(counts.get("duplicates")).isGreaterThan(SEEDS);
+            assertThat(counts.get("fast path taken")).isGreaterThan(SEEDS / 4);
+            assertThat(counts.get("renewals")).isGreaterThan(SEEDS);
+        }
+    }
+
+    @Test
+    void theSameSeedGivesTheSameTraceTwice() {
+        for (long seed = 0; seed < 20; seed++) {
+            assertThat(trace(seed)).isNotEmpty().isEqualTo(trace(seed));
+        }
+    }
+
+    private static String trace(long seed) {
+        Walk walk = new Walk(seed, new TreeMap<>(), true);
+        try {
+            walk.run();
+        } catch (RuntimeException violation) {
+            return walk.trace() + violation;
+        }
+        return walk.trace();
+    }
+
+    @Tag("mutations")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("mutations")
+    void aWeakenedRuleIsCaught(Mutation mutation) {
+        mutation.assertNoticedWithin(SEEDS, seed -> new Walk(seed, new TreeMap<>(), false).run());
+    }
+
+    static Stream<Mutation> mutations() {
+        return Stream.of(
+                new Mutation(
+                        "the lease counts from the receipt of the grant",
+                        OVERLAP,
+                        Mutant.of(ResourceLock.class, "granted.countsFrom()", "now")),
+                new Mutation(
+                        "a renewal that comes after the deadline revives the lease",
+                        ".*was revived.*",
+                        Mutant.of(ResourceLock.class, "grant.tenure.isOver(now)", "false")),
+                new Mutation(
+                        "the holder counts on more than its lease",
+                        OVERLAP,
+                        Mutant.of(
+                                Tenure.class,
+                                "now.nanosSince(countsFrom) >= authority()",
+                                "now.nanos() > deadline() + lease.toNanos() / 2")),
+                new Mutation(
+                        "a hand-over keeps the token",
+                        ".*does not rise",
+                        Mutant.of(Tenure.class, "(base, handOver)", "(base, 0)")),
+                new Mutation(
+                        "the last to come is served first",
+                        ".*serves a later waiter.*",
+                        Mutant.of(ResourceLock.class, "remove(), current", "removeLast(), current")),
+                new Mutation(
+                        "a wait may outlast its bound",
+                        ".*beyond the end.*",
+                        Mutant.of(ResourceLock.class, "refuseThoseOutOfTime(now);", "")),
+                new Mutation(
+                        "a waiter that gives up leaves its grant standing",
+                        ".*keeps a grant.*",
+                        Mutant.of(ResourceLock.class, "grant.waiter == waiter", "false")),
+                new Mutation(
+                        "the store grants what another holds",
+                        OVERLAP,
+                        Mutant.of(LocalRecord.class, "return owner == null", "return true")),
+                new Mutation(
+                        "the fast path takes a held lease",
+                        OVERLAP,
+                        Mutant.of(LocalRecord.class, "forgotten || !isFree()", "forgotten")),
+                new Mutation(
+                        "a release matches whoever holds",
+                        OVERLAP,
+                        Mutant.of(LocalRecord.class, "ticket.equals(owner)", "owner != null")),
+                new Mutation(
+                        "the store forgets a lease before its end",
+                        OVERLAP,
+                        Mutant.of(LocalRecord.class, "lease.toNanos()", "$0 / 2")),
+                new Mutation(
+                        "a base is used again",
+                        ".*does not rise",
+                        Mutant.of(LocalRecord.class, "bases.next(now.micros())", "1_700_000_000_000_000L")));
+    }
+}

@@ -1,0 +1,67 @@
+package io.coordination.operation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** The rules of operations under random histories. {@code -Dwalk.seed=N} runs one seed and prints its trace. */
+class TurnWalkTests {
+
+    /** At least three times as many as it takes to notice any weakened rule. */
+    static final int SEEDS = Integer.getInteger("walk.seeds", 600);
+
+    @Test
+    void noHistoryBreaksTheRules() {
+        Long one = Long.getLong("walk.seed");
+        Map<String, Integer> counts = new TreeMap<>();
+        for (long seed = one == null ? 0 : one; seed < (one == null ? SEEDS : one + 1); seed++) {
+            try {
+                new TurnWalk(seed, counts, false).run();
+            } catch (RuntimeException violation) {
+                fail(
+                        "seed " + seed + ": " + violation + "\nReproduce with -Dwalk.seed=" + seed + "\n" + trace(seed),
+                        violation);
+            }
+            if (one != null) {
+                System.out.println(trace(seed));
+            }
+        }
+        System.out.println("walks of operations: " + (one == null ? SEEDS : 1) + ", " + counts);
+        if (one == null) {
+            assertThat(counts.get("turns")).isGreaterThan(SEEDS * 5);
+            assertThat(counts.get("nested")).isGreaterThan(SEEDS);
+            assertThat(counts.get("lent")).isGreaterThan(SEEDS / 20);
+            assertThat(counts.get("deadlocks")).isGreaterThan(SEEDS / 200);
+            assertThat(counts.get("undone")).isGreaterThan(SEEDS);
+            assertThat(counts.get("committed")).isGreaterThan(SEEDS / 2);
+            assertThat(counts.get("rolled back")).isGreaterThan(SEEDS / 2);
+            assertThat(counts.get("failed rollbacks")).isGreaterThan(SEEDS / 5);
+            assertThat(counts.get("told TIMED_OUT")).isGreaterThan(SEEDS);
+            assertThat(counts.get("abandoned")).isGreaterThan(SEEDS / 4);
+            assertThat(counts.get("never SKIPPED")).isGreaterThan(SEEDS);
+            assertThat(counts.get("never EVICTED")).isGreaterThan(SEEDS / 20);
+            assertThat(counts.get("never EXPIRED")).isGreaterThan(SEEDS / 10);
+            assertThat(counts.get("refused CYCLE")).isGreaterThan(SEEDS / 20);
+        }
+    }
+
+    @Test
+    void theSameSeedGivesTheSameTrace() {
+        for (long seed = 0; seed < 20; seed++) {
+            assertThat(trace(seed)).isNotEmpty().isEqualTo(trace(seed));
+        }
+    }
+
+    private static String trace(long seed) {
+        TurnWalk walk = new TurnWalk(seed, new TreeMap<>(), true);
+        try {
+            walk.run();
+        } catch (RuntimeException violation) {
+            return walk.trace() + violation;
+        }
+        return walk.trace();
+    }
+}

@@ -1,0 +1,68 @@
+package io.coordination.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.Mutant;
+import io.coordination.Mutation;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class StateWalkTests {
+
+    private static final int MOST = 100;
+
+    @Test
+    void transitionsHappenWholeOrNotAtAll() {
+        long seeds = Long.getLong("walk.seeds", 1_000);
+        Map<String, Long> counts = new TreeMap<>();
+        for (long seed = 0; seed < seeds; seed++) {
+            StateWalk walk = new StateWalk(seed);
+            walk.run();
+            walk.counts.forEach((what, count) -> counts.merge(what, count, Long::sum));
+        }
+        System.out.println("state walks: " + seeds + " seeds, " + counts);
+        assertThat(counts)
+                .containsKeys(
+                        "COMMITTED",
+                        "INTERNAL",
+                        "GUARD_REJECTED",
+                        "GUARD_ERROR",
+                        "ACTION_FAILED",
+                        "TIMED_OUT",
+                        "undone",
+                        "asked for within");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("mutations")
+    void aWeakenedRuleIsNoticed(Mutation mutation) {
+        mutation.assertNoticedWithin(MOST, seed -> new StateWalk(seed).run());
+    }
+
+    static Stream<Mutation> mutations() {
+        return Stream.of(
+                new Mutation(
+                        "the state changes before the actions",
+                        ".* a trace is left by .*|.* is missing in .*",
+                        Mutant.of(
+                                StateMachine.class,
+                                "boolean cannotFail",
+                                "if (!chosen.isInternal()) present = new Present<>(chosen.to(), from.version() + 1); $0")),
+                new Mutation(
+                        "what was done first is undone first",
+                        ".* a trace is left by .*",
+                        Mutant.of(TransitionAttempt.class, "rollbacks.push(", "rollbacks.addLast(")),
+                new Mutation(
+                        "what was asked for in actions that failed happens all the same",
+                        ".* what was asked for in actions that failed has happened.*",
+                        Mutant.of(StateMachine.class, "rejectWithin(before);", "")),
+                new Mutation(
+                        "it is never too late",
+                        ".* although the time was up",
+                        Mutant.of(TransitionAttempt.class, "transition.timeout() == null", "$0 || from != null")));
+    }
+}

@@ -1,0 +1,289 @@
+package io.coordination.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.process.Line.Kind;
+import io.coordination.test.network.Ports;
+import io.coordination.test.network.Wires;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
+
+/** Instances under load, the wires between them, and the database to which they write. For one thread. */
+final class Cluster implements AutoCloseable {
+
+    static final List<String> NODES = List.of("box-a", "box-b", "box-c");
+    /** Of locks, leaders and votes. A renewed lease outlasts a pause of two seconds. */
+    static final Duration LEASE = Duration.ofSeconds(4);
+
+    private static final String SEAT = "0";
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    final List<String> nodes;
+    final boolean areListed;
+    private final long seed;
+    private final Product product;
+    private final List<String> more;
+    private final Path directory;
+    private final History history = new History();
+    private final Journal journal;
+    private final Map<String, Integer> ports = new TreeMap<>();
+    private final Wires wires;
+    private final Map<String, Child> children = new TreeMap<>();
+    private int runs;
+
+    /** @param more arguments for all instances */
+    Cluster(String name, long seed, String... more) {
+        this(name, seed, Store.PEERS, Product.today(List.of()), more);
+    }
+
+    /**
+     * Starts all instances.
+     *
+     * @param product what they run with, unless they are started with another one later
+     * @param more arguments for all instances
+     */
+    Cluster(String name, long seed, Store store, Product product, String... more) {
+        this(name, seed, store, product, NODES, more);
+    }
+
+    /** Starts instances that are not listed, and find each other in the store. */
+    static Cluster ofCopies(String name, int copies, Store store, Product product, String... more) {
+        return new Cluster(
+                name,
+                copies,
+                store,
+                product,
+                IntStream.range(0, copies).mapToObj(number -> "copy-" + number).toList(),
+                more);
+    }
+
+    private Cluster(String name, long seed, Store store, Product product, List<String> nodes, String[] more) {
+        this.nodes = nodes;
+        this.areListed = nodes.equals(NODES);
+        this.seed = seed;
+        this.product = product;
+        this.more = Stream.concat(store.arguments().stream(), Stream.of(more)).toList();
+        this.directory = Path.of("target", "processes", name);
+        try {
+            Files.createDirectories(directory);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        this.journal = store.journal(directory.resolve("postgres.log"));
+        product.createTables(journal.url());
+        Ports free = new Ports(ProcessHandle.current().pid());
+        NODES.forEach(node -> ports.put(node, free.next()));
+        this.wires = new Wires(ports, free);
+        nodes.forEach(this::start);
+        nodes.forEach(this::awaitReady);
+    }
+
+    History history() {
+        return history;
+    }
+
+    Journal journal() {
+        return journal;
+    }
+
+    Wires wires() {
+        return wires;
+    }
+
+    Child child(String node) {
+        Child child = children.get(node);
+        if (child == null) {
+            throw new IllegalArgumentException("There is no node " + node + ".");
+        }
+        return child;
+    }
+
+    void start(String node) {
+        start(node, product);
+    }
+
+    void start(String node, Product with) {
+        runs++;
+        Run run = new Run(node, runs);
+        List<String> arguments = arguments(run);
+        for (String argument : with.arguments()) {
+            // Spring joins the values of an argument that is given twice
+            String name = argument.split("=", 2)[0] + "=";
+            arguments.removeIf(each -> each.startsWith(name));
+            arguments.add(argument);
+        }
+        children.put(node, new Child(run, with.classPath(), arguments, directory.resolve(node + ".log"), history));
+    }
+
+    /** Has a node hold a seat, and nothing else, until it is told otherwise. */
+    private Line hold(String node) {
+        child(node).tell("hold " + SEAT);
+        return child(node).answer(Kind.GRANTED);
+    }
+
+    /**
+     * Stops the leader while it holds a seat, and checks that its late write is fenced off.
+     *
+     * @param meanwhile takes the stopped node, after others have its seat and lead
+     */
+    void pauseLeaderPastItsLeases(Consumer<String> meanwhile) {
+        Hold leads = awaitLeader();
+        Child paused = child(leads.run.node);
+        Line held = hold(leads.run.node);
+        paused.stop();
+        awaitSuccessors(leads, held);
+        meanwhile.accept(leads.run.node);
+        paused.goOn();
+
+        paused.tell("write");
+        Line write = paused.answer(Kind.REJECTED);
+        assertThat(write.token()).isEqualTo(held.token());
+        assertThat(write.isHeld()).isFalse();
+        await("its loss is reported", () -> history.hold(SEAT, held.token()).isLost());
+        await("it hears that it leads no more", leads::isLost);
+        paused.tell("release");
+        assertThat(paused.answer(Kind.RELEASED).isHeld()).isFalse();
+    }
+
+    /** Kills the leader while it holds a seat, waits until others have both, and starts it again. */
+    void killLeaderAndRestartIt() {
+        Hold leads = awaitLeader();
+        Line held = hold(leads.run.node);
+        child(leads.run.node).kill();
+        awaitSuccessors(leads, held);
+        heal();
+        awaitLinks();
+        awaitProgress(nodes);
+    }
+
+    private void awaitSuccessors(Hold leads, Line held) {
+        await("another one has written to the seat", () -> journal.lastToken(SEAT) > held.token());
+        await("another one leads, and has written", () -> journal.lastToken(Leading.GROUP) > leads.token);
+    }
+
+    /** Whatever was done to them: all run, and nothing is between them. */
+    void heal() {
+        wires.heal();
+        for (String node : nodes) {
+            if (child(node).isAlive()) {
+                child(node).goOn();
+            } else {
+                start(node);
+            }
+        }
+        nodes.forEach(this::awaitReady);
+    }
+
+    void awaitReady(String node) {
+        await(node + " is ready", () -> child(node).isReady());
+    }
+
+    /** Waits until something has happened that is expected to. */
+    void await(String what, Callable<Boolean> condition) {
+        try {
+            Awaitility.await(what)
+                    .atMost(PATIENCE.multipliedBy(nodes.size() / NODES.size()))
+                    .until(condition);
+        } catch (ConditionTimeoutException late) {
+            throw new IllegalStateException("Not so in time: " + what, late);
+        }
+    }
+
+    /** Waits until each of these nodes has acquired a lease, written, and heard something from now on. */
+    void awaitProgress(List<String> nodes) {
+        long now = System.nanoTime();
+        for (String node : nodes) {
+            await(node + " goes on", () -> history.progress().hasSaid(node, Kind.ACCEPTED, now));
+            await(node + " hears others", () -> history.progress().hasSaid(node, Kind.HEARD, now));
+        }
+    }
+
+    /** Waits until all nodes see all others. */
+    void awaitLinks() {
+        for (String node : nodes) {
+            await(node + " has its links", () -> {
+                String links = links(node);
+                return nodes.stream().allMatch(other -> other.equals(node) || links.contains(other))
+                        && !links.contains("GONE")
+                        && !links.contains("SUSPECTED");
+            });
+        }
+    }
+
+    /** How a node sees the others, such as {@code box-b=UP box-c=GONE}. */
+    String links(String node) {
+        child(node).tell("links");
+        return child(node).answer(Kind.LINKS).words();
+    }
+
+    /** Waits until somebody leads, and returns who. */
+    Hold awaitLeader() {
+        long now = System.nanoTime();
+        await(
+                "somebody leads",
+                () -> history.newest(Leading.GROUP)
+                        .filter(hold -> hold.heldAfter(now))
+                        .isPresent());
+        return history.newest(Leading.GROUP).orElseThrow();
+    }
+
+    void check() {
+        history.check(journal);
+    }
+
+    @Override
+    public void close() {
+        children.values().stream().filter(Child::isAlive).forEach(Child::kill);
+        wires.close();
+        journal.close();
+    }
+
+    private List<String> arguments(Run run) {
+        List<String> arguments = new ArrayList<>(List.of(
+                "--coordination.node-id=" + run.node,
+                "--coordination.locks.wait-at-most=2s",
+                "--coordination.election.groups." + Leading.GROUP + ".lease=" + LEASE,
+                "--coordination.locks.lease=" + LEASE,
+                "--logging.level.io.coordination.lock=error",
+                "--spring.datasource.url=" + journal.url(),
+                "--spring.datasource.hikari.maximum-pool-size=5",
+                "--spring.jmx.enabled=false",
+                "--spring.main.banner-mode=off",
+                "--process.writer=" + run,
+                "--process.seed=" + (seed * 1_000 + run.number)));
+        if (areListed) {
+            addMembers(run, arguments);
+        }
+        arguments.addAll(more);
+        return arguments;
+    }
+
+    private void addMembers(Run run, List<String> arguments) {
+        arguments.addAll(List.of(
+                "--coordination.peers.secret=a secret for tests only",
+                "--coordination.peers.grant=" + LEASE,
+                "--coordination.peers.address=127.0.0.1",
+                "--coordination.peers.port=" + ports.get(run.node)));
+        for (String node : NODES) {
+            int port = node.equals(run.node) ? ports.get(node) : wires.port(run.node, node);
+            arguments.add("--coordination.peers.members." + node + "=ws://127.0.0.1:" + port);
+        }
+        // One of them has a memory, the others rely on their clocks
+        if (run.node.equals(NODES.get(0))) {
+            arguments.add("--coordination.peers.data-directory=" + directory.resolve(run.node + "-data"));
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package io.coordination.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Processes without a list of members, under load. {@code -Dcopies=10} starts more of them. */
+@EnabledOnOs(OS.LINUX)
+class CopiesTests {
+    /** {@code IdenticalCopiesTests} has the other pairs of a store and a way to link. */
+    @ParameterizedTest
+    @CsvSource({"POSTGRESQL,true", "REDIS,false"})
+    void copiesGoOnThroughAPauseAKillAndARestart(Store store, boolean direct) {
+        String name = "copies-" + store + "-" + direct;
+        try (Cluster cluster = Cluster.ofCopies(
+                name,
+                Integer.getInteger("copies", 3),
+                store,
+                Product.today(List.of()),
+                "--spring.application.name=" + name,
+                "--coordination.peers.direct=" + direct)) {
+            cluster.awaitLinks();
+
+            cluster.pauseLeaderPastItsLeases(paused -> {});
+            cluster.killLeaderAndRestartIt();
+
+            cluster.check();
+            assertThat(cluster.history().violations()).isEmpty();
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.coordination.process;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The command for an application in a process of its own, which is small and starts quickly. */
+final class Jvm {
+
+    private Jvm() {}
+
+    static ProcessBuilder of(Class<?> main, String classPath, List<String> arguments) {
+        ProcessBuilder builder = new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xms96m",
+                "-Xmx96m",
+                "-XX:MetaspaceSize=128m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-Dspring.backgroundpreinitializer.ignore=true",
+                main.getName());
+        builder.command().addAll(arguments);
+        builder.environment().put("CLASSPATH", classPath);
+        return builder;
+    }
+
+    /** Starts it with the class path of the tests. */
+    static Process start(Class<?> main, List<String> arguments, Path log) throws IOException {
+        return of(main, System.getProperty("java.class.path"), arguments)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                .start();
+    }
+}

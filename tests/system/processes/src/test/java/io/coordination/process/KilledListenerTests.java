@@ -1,0 +1,140 @@
+package io.coordination.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.MessageRefusedException;
+import io.coordination.test.network.Ports;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** A process that is stopped and killed again and again while it handles messages, and one that goes on publishing. */
+@EnabledOnOs(OS.LINUX)
+class KilledListenerTests {
+
+    private static final int KILLS = 2;
+    private static final int BETWEEN = 150;
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private final int port = new Ports(ProcessHandle.current().pid()).next();
+    private final Path log = Path.of("target", "processes", "listener.log");
+
+    @Test
+    @Timeout(300)
+    void everySaleIsBookedOnceHoweverOftenTheListenerIsStoppedOrKilled() throws Exception {
+        Files.createDirectories(log.getParent());
+        try (EmbeddedPostgres postgres = EmbeddedPostgres.start();
+                ConfigurableApplicationContext publisher = publisher()) {
+            JdbcTemplate jdbc = new JdbcTemplate(postgres.getPostgresDatabase());
+            jdbc.execute("create table booked (id bigint generated always as identity, number int not null)");
+            CrossInstanceSynchronizer messages = publisher.getBean(CrossInstanceSynchronizer.class);
+            int published = 0;
+            for (int run = 0; run <= KILLS; run++) {
+                Process listener = listener(postgres.getJdbcUrl("postgres", "postgres"));
+                try {
+                    awaitPart(messages, jdbc);
+                    int enough = published + BETWEEN;
+                    while (published < enough || run < KILLS && booked(jdbc).size() < enough - BETWEEN / 2) {
+                        messages.publish("sales", ++published);
+                    }
+                    int last = published;
+                    if (run == KILLS) {
+                        await("all is booked", () -> booked(jdbc).contains(last));
+                    }
+                } finally {
+                    end(listener, run);
+                }
+            }
+
+            List<Integer> booked = booked(jdbc);
+            assertThat(booked).doesNotHaveDuplicates().isSorted();
+            List<Integer> missing =
+                    new ArrayList<>(IntStream.rangeClosed(1, published).boxed().toList());
+            missing.removeAll(Set.copyOf(booked));
+            assertThat(missing).isEmpty();
+        }
+    }
+
+    /** The first one is stopped in order, the others are killed. */
+    private static void end(Process listener, int run) throws InterruptedException {
+        if (run == 0) {
+            listener.destroy();
+        } else {
+            listener.destroyForcibly();
+        }
+        listener.waitFor();
+    }
+
+    /** Publishes what does not count until one of it is booked by the listener that runs now. */
+    private static void awaitPart(CrossInstanceSynchronizer messages, JdbcTemplate jdbc) {
+        int before = count(jdbc);
+        Awaitility.await("it takes part")
+                .atMost(PATIENCE)
+                // The publisher itself takes part a moment after its start
+                .ignoreExceptionsInstanceOf(MessageRefusedException.class)
+                .until(() -> {
+                    messages.publish("sales", 0);
+                    return count(jdbc) > before;
+                });
+    }
+
+    private static int count(JdbcTemplate jdbc) {
+        Integer count = jdbc.queryForObject("select count(*) from booked where number = 0", Integer.class);
+        return count == null ? 0 : count;
+    }
+
+    private static List<Integer> booked(JdbcTemplate jdbc) {
+        return jdbc.queryForList("select number from booked where number > 0 order by id", Integer.class);
+    }
+
+    private static void await(String what, java.util.concurrent.Callable<Boolean> condition) {
+        Awaitility.await(what).atMost(PATIENCE).until(condition);
+    }
+
+    private ConfigurableApplicationContext publisher() {
+        SpringApplication application = new SpringApplication(Publisher.class);
+        application.setWebApplicationType(WebApplicationType.NONE);
+        return application.run(arguments("publisher").toArray(String[]::new));
+    }
+
+    private Process listener(String database) throws IOException {
+        List<String> command = new ArrayList<>(arguments("listener"));
+        command.add("--coordination.peers.role=worker");
+        command.add("--coordination.jdbc.initialize-schema=always");
+        command.add("--spring.datasource.url=" + database);
+        return Jvm.start(ListeningInstance.class, command, log);
+    }
+
+    private List<String> arguments(String node) {
+        return List.of(
+                "--coordination.node-id=" + node,
+                "--coordination.peers.members.publisher=ws://localhost:" + port,
+                "--coordination.peers.secret=a secret for tests only",
+                "--coordination.peers.address=localhost",
+                "--coordination.peers.grant=" + Cluster.LEASE,
+                // A listener that restarts on a busy machine takes its time
+                "--coordination.messages.patience=5m");
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration(excludeName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
+    static class Publisher {}
+}

@@ -1,0 +1,99 @@
+package io.coordination.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.test.network.Ports;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** A process that is killed again and again while it publishes durable messages, and one that handles them. */
+@EnabledOnOs(OS.LINUX)
+class KilledPublisherTests {
+
+    private static final int KILLS = 2;
+    private static final int BETWEEN = 150;
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
+
+    private final int port = new Ports(ProcessHandle.current().pid()).next();
+    private final Path log = Path.of("target", "processes", "seller.log");
+
+    @Test
+    @Timeout(300)
+    void everySaleThatWasCommittedIsBookedOnceHoweverOftenItsPublisherIsKilled() throws Exception {
+        Files.createDirectories(log.getParent());
+        try (EmbeddedPostgres postgres = EmbeddedPostgres.start()) {
+            JdbcTemplate jdbc = new JdbcTemplate(postgres.getPostgresDatabase());
+            jdbc.execute("create table sold (number int not null)");
+            jdbc.execute("create table booked (id bigint generated always as identity, number int not null)");
+            String database = postgres.getJdbcUrl("postgres", "postgres");
+            ConfigurableApplicationContext books = books(database);
+            try (books) {
+                for (int run = 0; run < KILLS; run++) {
+                    int enough = numbers(jdbc, "sold").size() + BETWEEN;
+                    Process seller = seller(database);
+                    try {
+                        await("it sells", () -> numbers(jdbc, "sold").size() >= enough);
+                    } finally {
+                        seller.destroyForcibly().waitFor();
+                    }
+                }
+
+                List<Integer> sold = numbers(jdbc, "sold");
+                await("all is booked", () -> numbers(jdbc, "booked").size() >= sold.size());
+                await(
+                        "the outbox is empty",
+                        () -> jdbc.queryForList("select id from coordination_outbox")
+                                .isEmpty());
+                assertThat(numbers(jdbc, "booked")).isEqualTo(sold);
+            }
+        }
+    }
+
+    private static List<Integer> numbers(JdbcTemplate jdbc, String table) {
+        return jdbc.queryForList("select number from " + table + " order by number", Integer.class);
+    }
+
+    private static void await(String what, java.util.concurrent.Callable<Boolean> condition) {
+        Awaitility.await(what).atMost(PATIENCE).until(condition);
+    }
+
+    private ConfigurableApplicationContext books(String database) {
+        SpringApplication application = new SpringApplication(ListeningInstance.class);
+        application.setWebApplicationType(WebApplicationType.NONE);
+        return application.run(arguments("books", database).toArray(String[]::new));
+    }
+
+    private Process seller(String database) throws IOException {
+        List<String> command = new ArrayList<>(arguments("seller", database));
+        command.add("--coordination.peers.role=worker");
+        return Jvm.start(SellingInstance.class, command, log);
+    }
+
+    private List<String> arguments(String node, String database) {
+        return List.of(
+                "--coordination.node-id=" + node,
+                "--coordination.peers.members.books=ws://localhost:" + port,
+                "--coordination.peers.secret=a secret for tests only",
+                "--coordination.peers.address=localhost",
+                "--coordination.peers.grant=" + Cluster.LEASE,
+                "--coordination.locks.lease=" + Cluster.LEASE,
+                "--coordination.messages.patience=5s",
+                "--coordination.messages.topics.sales.publish=durable",
+                "--coordination.jdbc.initialize-schema=always",
+                "--spring.datasource.url=" + database);
+    }
+}

@@ -1,0 +1,135 @@
+package io.coordination.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/** Three processes under load and faults. Afterwards what they said, the messages that they handled, and what the database accepted must fit together. */
+@EnabledOnOs(OS.LINUX)
+class ProcessTests {
+
+    private static final String A = Cluster.NODES.get(0);
+    private static final String B = Cluster.NODES.get(1);
+    private static final String C = Cluster.NODES.get(2);
+
+    private static Cluster cluster;
+    private static History history;
+    private static HandledMessages messages;
+
+    @BeforeAll
+    static void startAll() {
+        cluster = new Cluster(
+                "tests",
+                1,
+                "--coordination.jdbc.initialize-schema=always",
+                // A restart on a busy machine takes its time
+                "--coordination.messages.patience=5m",
+                "--spring.main.sources=" + InboxListener.class.getName());
+        history = cluster.history();
+        cluster.awaitProgress(Cluster.NODES);
+        messages = new HandledMessages(cluster);
+    }
+
+    @AfterEach
+    void theHistoryHasNoFault() {
+        cluster.heal();
+        messages.check();
+        assertThat(history.violations()).isEmpty();
+    }
+
+    @AfterAll
+    static void stopAll() {
+        if (cluster != null) {
+            System.out.println("processes: " + history.summary());
+            cluster.close();
+        }
+    }
+
+    @Test
+    void theOthersGoOnAfterAKill() {
+        cluster.killLeaderAndRestartIt();
+    }
+
+    /** The pause lasts until its links are given up, and it still handles all messages of that time. */
+    @Test
+    void theLateWriteOfAPausedProcessIsFencedOff() {
+        cluster.pauseLeaderPastItsLeases(paused -> cluster.await(
+                paused + " is gone",
+                () -> cluster.links(paused.equals(A) ? B : A).contains(paused + "=GONE")));
+        cluster.awaitProgress(Cluster.NODES);
+    }
+
+    @Test
+    void withoutAMajorityNothingIsAcquiredUntilItIsBack() {
+        cluster.child(B).stop();
+        cluster.child(C).stop();
+        long lastLease = System.nanoTime() + Cluster.LEASE.toNanos();
+
+        // What was under way when they stopped may have prolonged, by a moment, what its own vote knows of a holder.
+        assertThat(awaitRefusal(A, lastLease + Cluster.LEASE.toNanos()))
+                .contains("1 of 3 voters answered")
+                .contains(B)
+                .contains(C);
+        assertThat(history.lastHeld(A)).isLessThan(lastLease);
+
+        cluster.child(B).goOn();
+        cluster.child(C).goOn();
+        cluster.awaitProgress(Cluster.NODES);
+    }
+
+    /** The node with the data directory. {@code scripts/rolling-update} restarts all of them. */
+    @Test
+    void theOthersGoOnDuringAnOrderlyRestart() {
+        cluster.child(A).terminate();
+        cluster.awaitProgress(List.of(B, C));
+        cluster.heal();
+        cluster.awaitProgress(Cluster.NODES);
+    }
+
+    @Test
+    void aLinkThatIsCutKeepsNobodyFromGoingOn() {
+        cluster.wires().cut(A, B);
+
+        cluster.awaitProgress(Cluster.NODES);
+
+        cluster.wires().heal();
+        cluster.awaitLinks();
+        cluster.awaitProgress(Cluster.NODES);
+    }
+
+    @Test
+    void aNodeThatNothingReachesHoldsNothingUntilItIsReachedAgain() {
+        cluster.wires().silence(C);
+        long lastLease = System.nanoTime() + Cluster.LEASE.toNanos();
+
+        // What was under way when the wires fell silent may have prolonged, by a moment, what its own vote knows of a
+        // holder.
+        assertThat(awaitRefusal(C, lastLease + Cluster.LEASE.toNanos()))
+                .contains("1 of 3 voters answered")
+                .contains(A)
+                .contains(B);
+        assertThat(history.lastHeld(C)).isLessThan(lastLease);
+        cluster.awaitProgress(List.of(A, B));
+
+        cluster.wires().heal();
+        cluster.awaitLinks();
+        cluster.awaitProgress(Cluster.NODES);
+    }
+
+    /** Why a node was refused what it asked for after that time; one that joined an older request may still be told of its answer. */
+    private static String awaitRefusal(String node, long since) {
+        AtomicReference<String> refusal = new AtomicReference<>("");
+        cluster.await(node + " is refused for want of votes", () -> {
+            history.refusal(node, since).ifPresent(line -> refusal.set(line.words()));
+            return refusal.get().contains("voters answered");
+        });
+        return refusal.get();
+    }
+}

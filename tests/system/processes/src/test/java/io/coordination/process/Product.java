@@ -1,0 +1,50 @@
+package io.coordination.process;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.core.io.DefaultResourceLoader;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+
+/**
+ * One state of the product, for instances to run with.
+ *
+ * @param classPath of the instances
+ * @param scripts where its SQL is
+ * @param arguments for the instances
+ */
+record Product(String name, String classPath, String scripts, List<String> arguments) {
+
+    private static final String SCRIPTS = "io/coordination/jdbc/";
+
+    /** What this process runs with. */
+    static Product today(List<String> arguments) {
+        return new Product("today", System.getProperty("java.class.path"), "classpath:" + SCRIPTS, arguments);
+    }
+
+    /** A release, with the libraries of this process. */
+    static Product released(Path jars) {
+        String others = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(entry -> !entry.matches(".*/coordination-(core|spring-boot-starter)/target/.*"))
+                .collect(Collectors.joining(File.pathSeparator));
+        Path starter = jars.resolve("coordination-spring-boot-starter.jar").toAbsolutePath();
+        return new Product(
+                String.valueOf(jars.getFileName()),
+                jars + "/*" + File.pathSeparator + others,
+                "jar:" + starter.toUri() + "!/" + SCRIPTS,
+                List.of());
+    }
+
+    void createTables(String url) {
+        ResourceDatabasePopulator populator = new ResourceDatabasePopulator();
+        // MariaDB reads what looks like a comment
+        populator.setBlockCommentStartDelimiter("/*-");
+        for (String script : List.of("schema.sql", "lock.sql", "inbox.sql", "state.sql")) {
+            populator.addScript(new DefaultResourceLoader().getResource(scripts + script));
+        }
+        populator.execute(new DriverManagerDataSource(url));
+    }
+}

@@ -1,0 +1,46 @@
+package io.coordination.process;
+
+import static org.assertj.core.api.Assertions.fail;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A program of this machine that a test runs. */
+public final class Program {
+
+    private Program() {}
+
+    /**
+     * Finds a program. Without it the test fails.
+     *
+     * @param advice what to install
+     * @param names what it may be called; the first one is also the property or environment variable that names its file
+     */
+    public static Path find(String advice, String... names) {
+        return candidates(names)
+                .filter(Files::isExecutable)
+                .findFirst()
+                .orElseGet(() -> fail("There is no " + String.join(", no ", names) + " on the PATH. " + advice
+                        + ", or name it with -D" + names[0] + "=... or the environment variable "
+                        + names[0].toUpperCase(Locale.ROOT) + "."));
+    }
+
+    private static Stream<Path> candidates(String... names) {
+        String named = Optional.ofNullable(System.getProperty(names[0]))
+                .orElse(System.getenv(names[0].toUpperCase(Locale.ROOT)));
+        if (named != null) {
+            return Stream.of(Path.of(named));
+        }
+        // Where servers are, which not every PATH has
+        List<String> folders = Stream.concat(
+                        Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator)),
+                        Stream.of("/usr/sbin"))
+                .toList();
+        return Stream.of(names).flatMap(name -> folders.stream().map(path -> Path.of(path, name)));
+    }
+}

@@ -1,0 +1,105 @@
+package io.coordination.process;
+
+import io.coordination.process.Line.Kind;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * What instances have said to each other, and heard. Knows of each word all that happened before it, from what each process told in its
+ * own order; no clock is looked at. Not safe for several threads.
+ */
+final class TalkHistory {
+
+    private final Map<Run, Teller> tellers = new LinkedHashMap<>();
+    private final Map<String, Integer> numbers = new HashMap<>();
+    private final List<BitSet> past = new ArrayList<>();
+    private final Map<String, Run> speakers = new HashMap<>();
+    private final Set<String> heardElsewhere = new HashSet<>();
+    private final List<String> objections = new ArrayList<>();
+
+    void add(Run run, Kind kind, String word) {
+        tellers.computeIfAbsent(run, each -> new Teller()).told.add(new Told(kind, word));
+    }
+
+    /** What cannot be, of all that was told so far. What was heard before its speaker's own line was read is looked at next time. */
+    List<String> objections() {
+        followAll();
+        return List.copyOf(objections);
+    }
+
+    private void followAll() {
+        boolean further = true;
+        while (further) {
+            further = false;
+            for (Map.Entry<Run, Teller> each : tellers.entrySet()) {
+                further |= follow(each.getKey(), each.getValue());
+            }
+        }
+    }
+
+    /**
+     * What all instances should hear, of all that was told so far. A killed process loses the
+     * messages that had reached no other one.
+     */
+    Set<String> published() {
+        followAll();
+        return speakers.keySet().stream()
+                .filter(word -> !speakers.get(word).isKilled || heardElsewhere.contains(word))
+                .collect(Collectors.toSet());
+    }
+
+    private boolean follow(Run run, Teller teller) {
+        boolean further = false;
+        for (Told next = teller.told.peek(); next != null; next = teller.told.peek()) {
+            Integer word = numbers.get(next.word);
+            if (next.kind == Kind.SAID) {
+                numbers.put(next.word, past.size());
+                speakers.put(next.word, run);
+                past.add((BitSet) teller.knows.clone());
+                teller.knows.set(past.size() - 1);
+            } else if (word == null) {
+                return further;
+            } else if (next.kind == Kind.HEARD) {
+                hear(run, teller, next.word, word);
+            } else {
+                speakers.remove(next.word);
+            }
+            teller.told.remove();
+            further = true;
+        }
+        return further;
+    }
+
+    private void hear(Run run, Teller teller, String said, int word) {
+        if (teller.heard.get(word)) {
+            objections.add(run + " has heard " + said + " twice.");
+        } else if (teller.pastOfHeard.get(word)) {
+            objections.add(run + " has heard " + said + " after something that was said by somebody who knew of it.");
+        }
+        if (!run.equals(speakers.get(said))) {
+            heardElsewhere.add(said);
+        }
+        teller.heard.set(word);
+        teller.pastOfHeard.or(past.get(word));
+        teller.knows.or(past.get(word));
+        teller.knows.set(word);
+    }
+
+    private record Told(Kind kind, String word) {}
+
+    private static final class Teller {
+        private final Queue<Told> told = new ArrayDeque<>();
+        private final BitSet knows = new BitSet();
+        private final BitSet heard = new BitSet();
+        private final BitSet pastOfHeard = new BitSet();
+    }
+}

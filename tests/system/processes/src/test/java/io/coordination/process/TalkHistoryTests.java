@@ -1,0 +1,64 @@
+package io.coordination.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.process.Line.Kind;
+import org.junit.jupiter.api.Test;
+
+class TalkHistoryTests {
+
+    private final TalkHistory history = new TalkHistory();
+    private final Run a = new Run("a", 1);
+    private final Run b = new Run("b", 1);
+    private final Run c = new Run("c", 1);
+
+    @Test
+    void anAnswerAfterItsQuestionIsInOrder() {
+        answered();
+        history.add(c, Kind.HEARD, "a/1:1");
+        history.add(c, Kind.HEARD, "b/1:1");
+        assertThat(history.objections()).isEmpty();
+    }
+
+    @Test
+    void anAnswerBeforeItsQuestionIsNot() {
+        answered();
+        history.add(c, Kind.HEARD, "b/1:1");
+        history.add(c, Kind.HEARD, "a/1:1");
+        assertThat(history.objections()).hasSize(1).first().asString().contains("c/1 has heard a/1:1 after");
+    }
+
+    @Test
+    void nobodyHearsTwice() {
+        answered();
+        history.add(b, Kind.HEARD, "a/1:1");
+        assertThat(history.objections()).hasSize(1).first().asString().contains("twice");
+    }
+
+    @Test
+    void aMessageThatWasRefusedIsNotPublished() {
+        history.add(a, Kind.SAID, "a/1:1");
+        history.add(a, Kind.SAID, "a/1:2");
+        history.add(a, Kind.UNSAID, "a/1:2");
+        assertThat(history.objections()).isEmpty();
+        assertThat(history.published()).containsExactly("a/1:1");
+    }
+
+    @Test
+    void aKilledProcessLosesOnlyMessagesThatNoOtherHasHeard() {
+        answered();
+        history.add(a, Kind.SAID, "a/1:2");
+        history.add(a, Kind.HEARD, "a/1:2");
+        a.isKilled = true;
+
+        assertThat(history.objections()).isEmpty();
+        assertThat(history.published()).containsExactlyInAnyOrder("a/1:1", "b/1:1");
+    }
+
+    private void answered() {
+        // The lines of b are read before those of a
+        history.add(b, Kind.HEARD, "a/1:1");
+        history.add(b, Kind.SAID, "b/1:1");
+        history.add(a, Kind.SAID, "a/1:1");
+    }
+}

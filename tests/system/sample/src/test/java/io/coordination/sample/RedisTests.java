@@ -1,0 +1,51 @@
+package io.coordination.sample;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.spring.actuate.CoordinationNode;
+import java.io.IOException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.ActiveProfiles;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.test.web.servlet.client.RestTestClient;
+import redis.embedded.RedisServer;
+
+@BoxOfficeTest
+@ActiveProfiles("redis")
+@DirtiesContext
+class RedisTests {
+
+    private static RedisServer server;
+
+    @Autowired
+    RestTestClient http;
+
+    @Autowired
+    Trio trio;
+
+    @DynamicPropertySource
+    static void redis(DynamicPropertyRegistry properties) throws IOException {
+        int port = Trio.FREE.next();
+        server = new RedisServer(port);
+        server.start();
+        properties.add("spring.data.redis.port", () -> port);
+        // Of its own: H2 cannot check what it has to once the application is closed that created the tables
+        properties.add("spring.datasource.url", () -> "jdbc:h2:mem:redis;DB_CLOSE_DELAY=-1");
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        server.stop();
+    }
+
+    @Test
+    void withTheLockEverySeatIsSoldExactlyOnce() {
+        assertThat(trio.instance("box-b").getBean(CoordinationNode.class).store())
+                .isEqualTo("redis");
+        LockedRush.sellsEverySeatOnce(http);
+    }
+}

@@ -1,0 +1,50 @@
+package io.coordination.sample.operating;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** What the repository has for whoever operates an application. */
+final class OperatingFiles {
+
+    static final Path FOLDER = Path.of("../../..", "deployment");
+    static final Path GUIDE = Path.of("../../..", "docs", "operating.md");
+
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private OperatingFiles() {}
+
+    static Stream<JsonNode> alerts() {
+        return yaml("prometheus/coordination.rules.yml")
+                .get(0)
+                .path("groups")
+                .valueStream()
+                .flatMap(group -> group.path("rules").valueStream());
+    }
+
+    static JsonNode dashboard() {
+        return JSON.readTree(read(FOLDER.resolve("grafana/coordination.json")));
+    }
+
+    /** The documents of a file. */
+    static List<JsonNode> yaml(String file) {
+        List<JsonNode> documents = new ArrayList<>();
+        new Yaml().loadAll(read(FOLDER.resolve(file))).forEach(document -> documents.add(JSON.valueToTree(document)));
+        return documents;
+    }
+
+    static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,224 @@
+package io.coordination.sample.page.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.coordination.chat.Chat;
+import io.coordination.test.network.Wire;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.messaging.simp.SimpMessagingTemplate;
+import org.springframework.messaging.simp.user.SimpUser;
+import org.springframework.messaging.simp.user.SimpUserRegistry;
+
+/**
+ * The features of Spring's simple broker, with stomp.js in a browser, on three copies behind a proxy. Window 0 and 1 are Ada's, window 2
+ * is Bob's. With {@code -Dchat.copies=1} the same tests show how Spring behaves without this library.
+ */
+class ChatTests {
+
+    private static final int COPIES = Integer.getInteger("chat.copies", 3);
+    private static final List<ConfigurableApplicationContext> RUNNING = new CopyOnWriteArrayList<>();
+    private static Wire proxy;
+
+    private final ChromeDriver browser = BrowserExtension.chromium().driver();
+
+    @BeforeAll
+    static void startAll() {
+        IntStream.range(0, COPIES).forEach(i -> RUNNING.add(start(i)));
+        AtomicInteger next = new AtomicInteger();
+        proxy = new Wire(0, () -> port(next.getAndIncrement() % RUNNING.size()));
+    }
+
+    private static ConfigurableApplicationContext start(int number) {
+        return new SpringApplicationBuilder(Chat.class)
+                .properties(
+                        "spring.config.name=chat",
+                        "server.port=0",
+                        "spring.sql.init.mode=never",
+                        "spring.datasource.url=jdbc:h2:mem:chat;DB_CLOSE_DELAY=-1",
+                        "coordination.store=jdbc",
+                        "coordination.websocket.span-instances=" + (COPIES > 1),
+                        "coordination.node-id=chat-" + number)
+                .run();
+    }
+
+    private static int port(int number) {
+        return RUNNING.get(number).getEnvironment().getRequiredProperty("local.server.port", Integer.class);
+    }
+
+    @AfterAll
+    static void stopAll() {
+        proxy.close();
+        RUNNING.forEach(ConfigurableApplicationContext::close);
+        RUNNING.clear();
+    }
+
+    @AfterEach
+    void closeWindows() {
+        browser.executeScript("return Promise.all(windows.map((each) => each.deactivate()))");
+        RUNNING.forEach(
+                each -> soon().until(() -> each.getBean(SimpUserRegistry.class).getUserCount() == 0));
+        // Connections that a test has broken are no complaint about the next one
+        browser.get("about:blank");
+        new Complaints(browser).sinceLastAsked();
+    }
+
+    private static ConditionFactory soon() {
+        return await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(20));
+    }
+
+    private void open(String destination, Map<String, String> headers) {
+        browser.get("http://127.0.0.1:" + port(0) + "/webjars/stomp__stompjs/7.2.1/bundles/stomp.umd.min.js");
+        browser.executeScript("""
+                (0, eval)(document.body.textContent);
+                const [brokerURL, destination, headers] = arguments;
+                window.windows = ['ada', 'ada', 'bob'].map((login) => {
+                  const client = new StompJs.Client({ brokerURL, connectHeaders: { login }, reconnectDelay: 100 });
+                  client.heard = [];
+                  client.onConnect = () => {
+                    client.own = client.subscribe(destination, (frame) => client.heard.push(frame), headers);
+                    client.subscribe('/topic/marks', (frame) => (client.mark = frame.body));
+                  };
+                  client.activate();
+                  return client;
+                });
+                """, "ws://127.0.0.1:" + proxy.port() + "/stomp", destination, headers);
+        RUNNING.forEach(each -> soon().until(() -> each.getBean(SimpUserRegistry.class)
+                        .findSubscriptions(it -> it.getDestination().equals("/topic/marks"))
+                        .size()
+                == 3));
+        settle();
+    }
+
+    /** Sends a mark from each window until all have it: then they have everything that was sent before. */
+    private void settle() {
+        for (int i = 0; i < 3; i++) {
+            Object[] mark = {i, UUID.randomUUID().toString()};
+            soon().until(() -> (Boolean) browser.executeScript("""
+                    const [from, body] = arguments;
+                    if (windows.every((each) => each.mark === body)) return true;
+                    if (windows[from].connected) windows[from].publish({ destination: '/topic/marks', body });
+                    return false;
+                    """, mark));
+        }
+    }
+
+    private void send(String destination, String body) {
+        browser.executeScript(
+                "windows[0].publish({ destination: arguments[0], body: arguments[1] })", destination, body);
+    }
+
+    private List<Object> heard(String ofFrame) {
+        settle();
+        return List.copyOf((List<?>) browser.executeScript(
+                "return windows.map((each) => each.heard.map((frame) => " + ofFrame + ").join())"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            default destination,        /topic/plain,      /app/plain,            012
+            @SendTo,                    /topic/room/1,     /app/room/1,           012
+            another destination,        /topic/room/2,     /app/room/1,           ''
+            pattern,                    /topic/room/*,     /app/room/1,           012
+            from browser to broker,     /topic/direct,     /topic/direct,         012
+            @SendToUser,                /user/queue/notes, /app/me,               01
+            one session,                /user/queue/notes, /app/window,           0
+            convertAndSendToUser,       /user/queue/notes, /app/to/bob,           2
+            from browser to user,       /user/queue/notes, /user/bob/queue/notes, 2
+            @MessageExceptionHandler,   /user/queue/notes, /app/fail,             01
+            @SubscribeMapping,          /app/welcome,      /app/nothing,          012
+            forbidden to send,          /topic/staff,      /topic/staff,          ''
+            destination of the links,   /coordination/*,   /coordination/messages, ''
+            """)
+    void aFrameReachesTheSameWindows(String feature, String subscribed, String sentTo, String windows) {
+        open(subscribed, Map.of());
+        send(sentTo, "hello");
+        String frame = "hello at " + subscribed.replace("*", "1");
+        assertThat(heard("frame.body + ' at ' + frame.headers.destination"))
+                .as(feature)
+                .isEqualTo(Stream.of("0", "1", "2")
+                        .map(each -> windows.contains(each) ? frame : "")
+                        .toList());
+    }
+
+    @Test
+    void headersAndSelectorsWorkAndAForbiddenSubscriptionHearsNothing() {
+        open("/topic/staff", Map.of("selector", "headers.nativeHeaders['team'][0] == 'red'"));
+        for (var instance : RUNNING) {
+            for (String team : List.of("red", "blue")) {
+                instance.getBean(SimpMessagingTemplate.class)
+                        .convertAndSend("/topic/staff", List.of(1), Map.of("team", team));
+            }
+        }
+        assertThat(heard("frame.headers.team + frame.body + frame.headers['content-type']"))
+                .containsExactly(
+                        "", "", String.join(",", Collections.nCopies(RUNNING.size(), "red[1]application/json")));
+    }
+
+    @Test
+    void smallAndLargeFramesKeepTheirOrder() {
+        open("/topic/sizes", Map.of());
+        List<Integer> sizes =
+                IntStream.range(0, 200).mapToObj(i -> i == 100 ? 200_000 : i).toList();
+        sizes.forEach(size ->
+                RUNNING.get(0).getBean(SimpMessagingTemplate.class).convertAndSend("/topic/sizes", new byte[size]));
+        assertThat(heard("frame.binaryBody.length"))
+                .containsOnly(sizes.stream().map(String::valueOf).collect(Collectors.joining(",")));
+    }
+
+    @Test
+    void everyInstanceKnowsAllUsersAndSendsOnlyToSubscribers() {
+        open("/topic/news", Map.of());
+        for (var instance : RUNNING) {
+            SimpUserRegistry users = instance.getBean(SimpUserRegistry.class);
+            assertThat(users.getUsers()).extracting(SimpUser::getName).containsExactlyInAnyOrder("ada", "bob");
+            assertThat(users.getUser("ada").getSessions()).hasSize(2);
+        }
+        soon().until(() -> forwarded("/topic/news") == RUNNING.size() - 1);
+        browser.executeScript("windows.forEach((each) => each.own.unsubscribe())");
+        soon().until(() -> forwarded("/topic/news") == 0);
+    }
+
+    private static double forwarded(String destination) {
+        var sent = RUNNING.get(0)
+                .getBean(MeterRegistry.class)
+                .find("coordination.websocket.frames")
+                .tag("outcome", "sent")
+                .functionCounter();
+        double before = sent == null ? 0 : sent.count();
+        RUNNING.get(0).getBean(SimpMessagingTemplate.class).convertAndSend(destination, "news");
+        return sent == null ? 0 : sent.count() - before;
+    }
+
+    @Test
+    void windowsGoOnWhenTheirInstanceIsRestarted() {
+        open("/user/queue/notes", Map.of());
+        RUNNING.get(0).close();
+        RUNNING.set(0, start(0));
+        settle();
+        SimpUserRegistry users = RUNNING.get(0).getBean(SimpUserRegistry.class);
+        soon().until(() -> users.findSubscriptions(any -> true).size() == 6);
+        RUNNING.get(0).getBean(SimpMessagingTemplate.class).convertAndSendToUser("ada", "/queue/notes", "back");
+        soon().untilAsserted(() -> assertThat(heard("frame.body")).containsExactly("back", "back", ""));
+    }
+}

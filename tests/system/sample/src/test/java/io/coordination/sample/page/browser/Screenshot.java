@@ -1,0 +1,64 @@
+package io.coordination.sample.page.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.sample.Trio;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.client.RestTestClient;
+
+/** No test: takes the picture of the page that the sample's README shows, which also has the command. */
+@BrowserTest
+class Screenshot {
+
+    @Autowired
+    RestTestClient http;
+
+    @Autowired
+    Trio trio;
+
+    @Test
+    void ofABusyEvening(Page page) throws IOException {
+        page.size(Integer.getInteger("screenshot.width", 1280), 900);
+        page.colours(System.getProperty("screenshot.colours", "light"));
+        var api = new BoxOfficeApi(http);
+        api.post("/api/rush?locked=false");
+        api.post("/api/rush?locked=true");
+        for (int place : new int[] {15, 16, 17}) {
+            api.post("/api/seats/" + api.seatOfTheEvening(place) + "/purchase?buyer=ada");
+        }
+        new BoxOfficeApi(trio.http("box-b")).post("/api/seats/" + api.seatOfTheEvening(28) + "/purchase?buyer=ada");
+        new BoxOfficeApi(trio.http("box-c")).post("/api/seats/" + api.seatOfTheEvening(29) + "/purchase?buyer=ada");
+        api.post("/api/seats/" + api.seatOfTheEvening(20) + "/reservation?buyer=ada");
+        page.click("#seat-" + api.seatOfTheEvening(21));
+        page.click("#trouble option[value=SLOW_PAYMENT]");
+        page.click("#buy");
+        page.soon()
+                .untilAsserted(() ->
+                        assertThat(page.count("#story [data-kind=UNDONE]")).isEqualTo(2));
+        page.expectRefusals("/purchase?");
+        api.post("/api/seats/" + api.seatOfTheEvening(22) + "/purchase?buyer=bob&trouble=OUT_OF_PAPER");
+        // By a key: a mouse that rests on the button would be seen
+        page.script("document.getElementById('hold').focus()");
+        page.press(Keys.SPACE);
+        page.soon().untilAsserted(() -> {
+            assertThat(page.count(".facts")).isEqualTo(2);
+            assertThat(page.count("#evening [data-status=SOLD]")).isEqualTo(5);
+            assertThat(page.count("#evening [data-status=RESERVED]")).isEqualTo(1);
+            assertThat(page.text("#held")).contains("3 waiting");
+        });
+
+        page.script("document.activeElement.blur()");
+        Files.write(target(), page.picture());
+    }
+
+    /** Seen from the root of the project. */
+    private static Path target() {
+        return Path.of("../../..")
+                .resolve(System.getProperty("screenshot", "tests/system/sample/target/box-office.png"));
+    }
+}
