@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Processes without a list of members, under load. {@code -Dcopies=10} starts more of them. */
 @EnabledOnOs(OS.LINUX)
 class CopiesTests {
-    /** {@code IdenticalCopiesTests} has the other pairs of a store and a way to link. */
+    /** {@code IdenticalCopiesTests} links copies through each store, without faults. */
     @ParameterizedTest
     @CsvSource({"POSTGRESQL,true", "REDIS,false"})
     void copiesGoOnThroughAPauseAKillAndARestart(Store store, boolean direct) {
