@@ -124,7 +124,9 @@ class ArchitectureTests {
             io.coordination.lock.FencingToken
             io.coordination.lock.Holder
             io.coordination.lock.Lease
+            io.coordination.lock.LeaseBatches
             io.coordination.lock.LeaseFrame
+            io.coordination.lock.LeaseRelease
             io.coordination.lock.LeaseLoss
             io.coordination.lock.LeaseLostException
             io.coordination.lock.LeaseRequest

@@ -54,11 +54,13 @@ final class AsyncCall {
         } catch (IllegalStateException closedByTheBody) {
             // The body may give the lease back early.
         }
-        lease.close();
-        if (problem == null) {
-            result.complete(value);
-        } else {
-            result.completeExceptionally(problem);
-        }
+        Throwable outcome = problem;
+        lease.closeAsync().thenRun(() -> {
+            if (outcome == null) {
+                result.complete(value);
+            } else {
+                result.completeExceptionally(outcome);
+            }
+        });
     }
 }

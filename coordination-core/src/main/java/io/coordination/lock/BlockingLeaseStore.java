@@ -33,4 +33,14 @@ public interface BlockingLeaseStore {
     default @Nullable String warning() throws Exception {
         return null;
     }
+
+    /** Returns the calls for many requests at once; null if the store takes only one at a time. */
+    default @Nullable LeaseBatches batches() {
+        return null;
+    }
+
+    /** As {@link LeaseStore#bottleneck}. Must not block. */
+    default @Nullable String bottleneck() {
+        return null;
+    }
 }

@@ -52,7 +52,7 @@ public interface DistributedLockManager extends AutoCloseable {
     CompletableFuture<Lease> acquireAsync(Resource resource, LockOptions options);
 
     /**
-     * Runs {@code body} under a lease, in a {@link LeaseFrame}, and releases it.
+     * Runs {@code body} under a lease, in a {@link LeaseFrame}, and releases it as {@link Lease#closeAndWait} does.
      *
      * @throws LeaseLostException if the lease was lost before the body ended; suppressed in the body's own exception
      */

@@ -1,6 +1,7 @@
 package io.coordination.lock;
 
 import io.coordination.time.Moment;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** An action that a step of a {@link ResourceLock} asks for. The actions for one resource are done in the order of the steps. */
@@ -12,6 +13,9 @@ sealed interface Effect {
 
     /** Tell the store that the ticket is done with. */
     record Release(Resource resource, Ticket ticket) implements Effect {}
+
+    /** Tell the callers that wait for a release whether the store has confirmed it. */
+    record Confirm(CompletableFuture<Boolean> confirmation, boolean isReleased) implements Effect {}
 
     record Give(Grant grant) implements Effect {}
 

@@ -2,6 +2,7 @@ package io.coordination.lock;
 
 import io.coordination.runtime.Observers;
 import io.coordination.time.Moment;
+import io.coordination.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -10,6 +11,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Does the effects of all steps: calls the store, settles waiters, tells observers and the log. Answers of the store become steps. */
 final class EffectRunner {
@@ -19,9 +21,16 @@ final class EffectRunner {
     private final LeaseStore store;
     private final Observers<LockObserver> observers;
     private final Census census;
+    private final WarningLimit riskWarnings;
     private final Function<Resource, Stripe> stripes;
 
-    EffectRunner(LeaseStore store, List<LockObserver> observers, Census census, Function<Resource, Stripe> stripes) {
+    EffectRunner(
+            LeaseStore store,
+            List<LockObserver> observers,
+            Census census,
+            Function<Resource, Stripe> stripes,
+            TimeSource time) {
+        this.riskWarnings = new WarningLimit(time);
         this.store = store;
         this.observers = new Observers<>(observers);
         this.census = census;
@@ -35,6 +44,8 @@ final class EffectRunner {
             renew(renew.request());
         } else if (effect instanceof Effect.Release release) {
             release(release.resource(), release.ticket());
+        } else if (effect instanceof Effect.Confirm confirm) {
+            confirm.confirmation().complete(confirm.isReleased());
         } else if (effect instanceof Effect.Give give) {
             give(give.grant());
         } else if (effect instanceof Effect.Refuse refuse) {
@@ -122,7 +133,8 @@ final class EffectRunner {
     void turnAway(Waiter waiter, Refusal refusal, Moment at) {
         log.debug("{} refused to {}: {}", waiter.resource, waiter.holder, refusal);
         notAcquired(waiter, refusal.reason(), at);
-        waiter.complete(refusal);
+        boolean isStoreUnavailable = refusal.reason() == LockNotAcquiredException.Reason.STORE_UNAVAILABLE;
+        waiter.complete(isStoreUnavailable ? refusal.withBottleneck(store.bottleneck()) : refusal);
     }
 
     private void notAcquired(Waiter waiter, LockNotAcquiredException.@Nullable Reason reason, Moment at) {
@@ -137,12 +149,15 @@ final class EffectRunner {
     // ---- holders
 
     private void atRisk(Grant grant, @Nullable Throwable cause) {
-        log.warn(
-                "The lease on {} with token {} is at risk: its renewal {}. It is tried again until the deadline.",
-                grant.waiter.resource,
-                grant.token(),
-                cause == null ? "was not answered" : "failed",
-                cause);
+        String bottleneck = store.bottleneck();
+        log.atLevel(riskWarnings.isAllowed() ? Level.WARN : Level.DEBUG)
+                .setCause(cause)
+                .log(
+                        "The lease on {} with token {} is at risk: its renewal {}. It is tried again until the deadline.{}",
+                        grant.waiter.resource,
+                        grant.token(),
+                        cause == null ? "was not answered" : "failed",
+                        bottleneck == null ? "" : " " + bottleneck);
         observers.tell(observer -> observer.atRisk(grant.waiter.resource, grant.token()));
     }
 

@@ -1,6 +1,7 @@
 package io.coordination.lock;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -9,7 +10,7 @@ import java.util.function.Consumer;
  * <p>A lease renews itself until it is closed or its maximum hold has passed. It can end before: the machine pauses, the network or the store fails.
  * Then {@link #token()} protects the data, and {@link #ensureHeld()} and {@link #onLost} tell the holder.
  *
- * <p>Threads: any. Blocking: never.
+ * <p>Threads: any. Blocking: only {@link #closeAndWait}.
  */
 public interface Lease extends AutoCloseable {
 
@@ -49,7 +50,24 @@ public interface Lease extends AutoCloseable {
      */
     LeaseFrame enter();
 
-    /** Gives this handle up; the last one ends the grant. Further calls do nothing. Never throws. */
+    /** Gives this handle up; the last one ends the grant. Further calls do nothing. Never throws, and never blocks: the store learns of it a moment later. */
     @Override
     void close();
+
+    /**
+     * As {@link #close}, and waits up to 2 s until the store has released the lock, so that another instance can take it. An interrupt does not end the
+     * wait, and stays set. There is no wait if the lock stays in this instance: for another handle, a waiter or a minimum hold.
+     *
+     * @return false if the store has failed or not answered in time; the release is then repeated in the background
+     */
+    default boolean closeAndWait() {
+        close();
+        return true;
+    }
+
+    /** As {@link #closeAndWait}, without blocking. The future never fails. If it has to wait, it completes on the manager's executor. */
+    default CompletableFuture<Boolean> closeAsync() {
+        close();
+        return CompletableFuture.completedFuture(true);
+    }
 }

@@ -1,14 +1,21 @@
 package io.coordination.lock;
 
+import io.coordination.runtime.Callbacks;
+import io.coordination.runtime.InterruptibleThread;
 import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +26,9 @@ final class LeaseHandle implements Lease {
 
     private static final AtomicIntegerFieldUpdater<LeaseHandle> CLOSED =
             AtomicIntegerFieldUpdater.newUpdater(LeaseHandle.class, "closed");
+
+    /** In real time: it bounds the wait of a caller also if the manager is closed, or its clock stands still. */
+    private static final long CONFIRMATION_TIMEOUT = TimeUnit.SECONDS.toNanos(2);
 
     private final Grant grant;
     private final Manager manager;
@@ -129,6 +139,66 @@ final class LeaseHandle implements Lease {
                 return lock;
             });
         }
+    }
+
+    @Override
+    public boolean closeAndWait() {
+        CompletableFuture<Boolean> confirmation = closeForConfirmation();
+        boolean isInterrupted = false;
+        try {
+            while (confirmation != null) {
+                try {
+                    return confirmation.get(CONFIRMATION_TIMEOUT, TimeUnit.NANOSECONDS);
+                } catch (InterruptedException interrupted) {
+                    isInterrupted = true;
+                    // Further interrupts must not make the wait longer
+                    Object unused = Callbacks.completeOnTimeout(
+                            confirmation, false, CONFIRMATION_TIMEOUT, TimeUnit.NANOSECONDS);
+                }
+            }
+            return true;
+        } catch (ExecutionException | TimeoutException unconfirmed) {
+            // Later waits for the same release end at once
+            Objects.requireNonNull(confirmation).complete(false);
+            return false;
+        } finally {
+            if (isInterrupted) {
+                InterruptibleThread.interruptAgain();
+            }
+        }
+    }
+
+    @Override
+    public CompletableFuture<Boolean> closeAsync() {
+        CompletableFuture<Boolean> confirmation = closeForConfirmation();
+        if (confirmation == null || confirmation.isDone()) {
+            return CompletableFuture.completedFuture(confirmation == null || confirmation.join());
+        }
+        Object unusedSelf =
+                Callbacks.completeOnTimeout(confirmation, false, CONFIRMATION_TIMEOUT, TimeUnit.NANOSECONDS);
+        // Stages of the caller must not run on the threads of the store
+        CompletableFuture<Boolean> result = new CompletableFuture<>();
+        Runnable callback = manager.callbacks.apply(() -> result.complete(confirmation.join()));
+        Object unused = confirmation.thenRun(callback).exceptionally(rejected -> {
+            result.complete(confirmation.join());
+            return null;
+        });
+        return result;
+    }
+
+    /** Returns null if no release of this lease waits for the store. */
+    private @Nullable CompletableFuture<Boolean> closeForConfirmation() {
+        Stripe stripe = manager.stripes.apply(resource());
+        if (CLOSED.compareAndSet(this, 0, 1) && grant.closeHandle()) {
+            return stripe.<Grant, @Nullable CompletableFuture<Boolean>>step(resource(), grant, (lock, ended, now) -> {
+                lock.released(ended, now);
+                return lock.confirmation(ended);
+            });
+        }
+        return grant.isOver()
+                ? stripe.<Grant, @Nullable CompletableFuture<Boolean>>step(
+                        resource(), grant, (lock, ended, now) -> lock.confirmation(ended))
+                : null;
     }
 
     private void step(BiConsumer<ResourceLock, Moment> step) {

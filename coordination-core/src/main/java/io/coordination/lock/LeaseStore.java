@@ -2,6 +2,7 @@ package io.coordination.lock;
 
 import java.time.Duration;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The arbiter of leases: this JVM, a majority of voters, a database, Redis. The only thing that decides who holds.
@@ -12,7 +13,7 @@ import java.util.function.Consumer;
  * <p>Blocking: no call blocks. A store that waits for something hands the waiting to a thread of its own.
  *
  * <p>Failure: nothing is thrown. Whatever went wrong is answered as unknown, after a time-out of the store's own at the
- * latest; after an unknown answer the store may have done what was asked, or may do it later. If that is a grant, it may be told
+ * latest; after an unknown answer the store may have done what was asked, or may do it later. A grant and the outcome of a renewal may be told
  * in a second answer.
  *
  * <p>Duplicates and order: every call is safe to repeat; a repeated attempt of the acquisition that holds the lease renews it
@@ -38,5 +39,10 @@ public interface LeaseStore {
     /** {@return the longest lease that it grants at a time} The manager shortens a longer one to this. */
     default Duration longestLease() {
         return LockOptions.LONGEST;
+    }
+
+    /** Returns what keeps requests from reaching the store now, such as an exhausted pool, with the remedy; null if nothing does. For errors. */
+    default @Nullable String bottleneck() {
+        return null;
     }
 }

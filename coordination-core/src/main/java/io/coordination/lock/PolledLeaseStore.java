@@ -8,9 +8,11 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,7 +71,10 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
 
     @Override
     public AcquireAnswer acquire(LeaseRequest request) throws Exception {
-        AcquireAnswer answer = store.acquire(request);
+        return watched(request, store.acquire(request));
+    }
+
+    private AcquireAnswer watched(LeaseRequest request, AcquireAnswer answer) {
         if (answer instanceof AcquireAnswer.Busy busy) {
             awaited.put(request.resource(), request.ticket());
             alarm.ringNoLaterThan(time.nanos() + INTERVAL);
@@ -103,6 +108,17 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
     }
 
     @Override
+    public @Nullable String bottleneck() {
+        return store.bottleneck();
+    }
+
+    @Override
+    public @Nullable LeaseBatches batches() {
+        LeaseBatches batches = store.batches();
+        return batches == null ? null : new WatchedBatches(batches);
+    }
+
+    @Override
     public void close() {
         alarm.close();
     }
@@ -119,6 +135,34 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
         }
         if (!awaited.isEmpty()) {
             alarm.ringNoLaterThan(time.nanos() + INTERVAL);
+        }
+    }
+
+    private final class WatchedBatches implements LeaseBatches {
+
+        private final LeaseBatches batches;
+
+        WatchedBatches(LeaseBatches batches) {
+            this.batches = batches;
+        }
+
+        @Override
+        public List<CompletableFuture<AcquireAnswer>> acquire(List<LeaseRequest> requests) throws Exception {
+            List<CompletableFuture<AcquireAnswer>> answers = batches.acquire(requests);
+            return IntStream.range(0, requests.size())
+                    .mapToObj(i -> answers.get(i).thenApply(answer -> watched(requests.get(i), answer)))
+                    .toList();
+        }
+
+        @Override
+        public List<CompletableFuture<RenewAnswer>> renew(List<LeaseRequest> requests) throws Exception {
+            return batches.renew(requests);
+        }
+
+        @Override
+        public List<CompletableFuture<ReleaseAnswer>> release(List<LeaseRelease> releases) throws Exception {
+            releases.forEach(release -> awaited.remove(release.resource(), release.ticket()));
+            return batches.release(releases);
         }
     }
 }

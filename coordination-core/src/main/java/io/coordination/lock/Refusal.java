@@ -6,21 +6,32 @@ import org.jspecify.annotations.Nullable;
 
 /** Why a waiter gets no lease. */
 record Refusal(
-        Reason reason, @Nullable String holder, @Nullable Throwable cause) implements Outcome {
+        Reason reason,
+        @Nullable String holder,
+        @Nullable Throwable cause,
+        @Nullable String bottleneck) implements Outcome {
 
-    static final Refusal SHUT_DOWN = new Refusal(Reason.SHUT_DOWN, null, null);
-    static final Refusal FULL = new Refusal(Reason.FULL, null, null);
+    static final Refusal SHUT_DOWN = new Refusal(Reason.SHUT_DOWN, null, null, null);
+    static final Refusal FULL = new Refusal(Reason.FULL, null, null, null);
 
     static Refusal busy(@Nullable String holder) {
-        return new Refusal(Reason.BUSY, holder, null);
+        return new Refusal(Reason.BUSY, holder, null, null);
     }
 
     static Refusal storeUnavailable(Throwable cause) {
-        return new Refusal(Reason.STORE_UNAVAILABLE, null, cause);
+        return new Refusal(Reason.STORE_UNAVAILABLE, null, cause, null);
+    }
+
+    /** @param value as {@link LeaseStore#bottleneck} */
+    Refusal withBottleneck(@Nullable String value) {
+        return new Refusal(reason, holder, cause, value);
     }
 
     String inWords(Resource resource, Duration waited) {
         String notAcquired = "The lock " + resource + " was not acquired";
+        if (bottleneck != null) {
+            return notAcquired + " within " + waited.toMillis() + " ms, and nothing is held. " + bottleneck;
+        }
         return switch (reason) {
             case BUSY ->
                 notAcquired + " within " + waited.toMillis() + " ms: "

@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Repeats each release until the store confirms it, or until the lease, which is not renewed any more, must have run out. */
 final class Releases {
@@ -16,7 +18,9 @@ final class Releases {
     private final Queue<Effect> effects;
     private final List<Pending> pending = new ArrayList<>(1);
 
-    private record Pending(Effect.Release effect, long until, long nextAttempt, long pause) {}
+    /** @param confirmation completes with the first answer of the store, or when the release is given up */
+    private record Pending(
+            Effect.Release effect, long until, long nextAttempt, long pause, CompletableFuture<Boolean> confirmation) {}
 
     Releases(Resource resource, Queue<Effect> effects) {
         this.resource = resource;
@@ -24,39 +28,55 @@ final class Releases {
     }
 
     void begin(Ticket ticket, Duration lease, Moment now) {
-        remove(ticket);
-        if (pending.size() == MOST) {
-            pending.remove(0);
+        Pending repeated = find(ticket);
+        if (repeated != null) {
+            pending.remove(repeated);
+        } else if (pending.size() == MOST) {
+            effects.add(new Effect.Confirm(pending.remove(0).confirmation, false));
         }
         Effect.Release effect = new Effect.Release(resource, ticket);
         long pause = lease.toNanos() / 10;
-        pending.add(new Pending(effect, now.nanos() + lease.toNanos(), now.nanos() + pause, pause));
+        CompletableFuture<Boolean> confirmation = repeated == null ? new CompletableFuture<>() : repeated.confirmation;
+        pending.add(new Pending(effect, now.nanos() + lease.toNanos(), now.nanos() + pause, pause, confirmation));
         effects.add(effect);
     }
 
     /** Returns whether the store has confirmed a release that was pending. After an unknown answer it is repeated when due. */
     boolean answered(Ticket ticket, ReleaseAnswer answer) {
-        return answer instanceof ReleaseAnswer.Released && remove(ticket);
+        Pending release = find(ticket);
+        if (release == null) {
+            return false;
+        }
+        boolean isReleased = answer instanceof ReleaseAnswer.Released;
+        effects.add(new Effect.Confirm(release.confirmation, isReleased));
+        return isReleased && pending.remove(release);
     }
 
-    private boolean remove(Ticket ticket) {
+    @Nullable
+    CompletableFuture<Boolean> confirmation(Ticket ticket) {
+        Pending release = find(ticket);
+        return release == null ? null : release.confirmation;
+    }
+
+    private @Nullable Pending find(Ticket ticket) {
         for (int i = 0; i < pending.size(); i++) {
             if (pending.get(i).effect.ticket().equals(ticket)) {
-                pending.remove(i);
-                return true;
+                return pending.get(i);
             }
         }
-        return false;
+        return null;
     }
 
     void tick(Moment now) {
-        pending.removeIf(release -> release.until <= now.nanos());
+        pending.removeIf(release ->
+                release.until <= now.nanos() && effects.add(new Effect.Confirm(release.confirmation, false)));
         pending.replaceAll(release -> {
             if (release.nextAttempt > now.nanos()) {
                 return release;
             }
             effects.add(release.effect);
-            return new Pending(release.effect, release.until, now.nanos() + release.pause, release.pause);
+            return new Pending(
+                    release.effect, release.until, now.nanos() + release.pause, release.pause, release.confirmation);
         });
     }
 

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -118,7 +119,7 @@ final class ResourceLock {
             }
         } else if (answer instanceof RenewAnswer.NotHeld) {
             lose(held, LeaseLoss.Reason.TAKEN, now);
-        } else if (answer instanceof RenewAnswer.Unknown unknown) {
+        } else if (answer instanceof RenewAnswer.Unknown unknown && !held.tenure.countsFromAfter(request.sentAt())) {
             held.tenure.renewalFailed();
             atRisk(held, unknown.cause());
         }
@@ -223,6 +224,12 @@ final class ResourceLock {
     @Nullable
     Grant held() {
         return grant;
+    }
+
+    /** Completes when the store has answered the release of the lease of a grant; null if no such release is pending. */
+    @Nullable
+    CompletableFuture<Boolean> confirmation(Grant ended) {
+        return releases.confirmation(ended.tenure.ticket);
     }
 
     int waiting() {

@@ -27,15 +27,15 @@ public final class SharedWakeUps implements WakeUps {
 
     private final String self;
     private final boolean reachesAll;
-    private volatile Consumer<String> carrier;
+    private volatile Consumer<List<String>> carrier;
     private final List<Consumer<? super Resource>> listeners = new CopyOnWriteArrayList<>();
 
     /** The carrier takes a text for all processes, with or without this one, and may lose it. */
     public SharedWakeUps(ProcessId self, Consumer<String> carrier) {
-        this(self, carrier, true);
+        this(self, texts -> texts.forEach(carrier), true);
     }
 
-    private SharedWakeUps(ProcessId self, Consumer<String> carrier, boolean reachesAll) {
+    private SharedWakeUps(ProcessId self, Consumer<List<String>> carrier, boolean reachesAll) {
         this.self = self.toString();
         this.reachesAll = reachesAll;
         this.carrier = carrier;
@@ -43,7 +43,12 @@ public final class SharedWakeUps implements WakeUps {
 
     /** Wake-ups that may not reach all processes of the store. They reach none before {@link #useLinks}. */
     public static SharedWakeUps partial(ProcessId self) {
-        return new SharedWakeUps(self, text -> {}, false);
+        return new SharedWakeUps(self, texts -> {}, false);
+    }
+
+    /** As the constructor, with a carrier that takes several texts in one call. */
+    public static SharedWakeUps inBatches(ProcessId self, Consumer<List<String>> carrier) {
+        return new SharedWakeUps(self, carrier, true);
     }
 
     public static SharedWakeUps over(Channel channel, ProcessId self) {
@@ -59,11 +64,13 @@ public final class SharedWakeUps implements WakeUps {
 
     /** Sends and receives over this channel from now on. */
     public void useLinks(Channel channel) {
-        carrier = text -> {
-            Body body = Body.of(text.getBytes(StandardCharsets.UTF_8));
-            for (Member member : channel.members()) {
-                if (member.linked() != null) {
-                    channel.send(member.node(), Lane.CONTROL, DESTINATION, body);
+        carrier = texts -> {
+            for (String text : texts) {
+                Body body = Body.of(text.getBytes(StandardCharsets.UTF_8));
+                for (Member member : channel.members()) {
+                    if (member.linked() != null) {
+                        channel.send(member.node(), Lane.CONTROL, DESTINATION, body);
+                    }
                 }
             }
         };
@@ -79,12 +86,19 @@ public final class SharedWakeUps implements WakeUps {
 
     /** Tells all processes that a resource may be free. */
     public void free(Resource resource) {
-        carrier.accept(text(EVERYBODY, resource));
+        send(List.of(text(EVERYBODY, resource)));
     }
 
     /** Tells the process that holds a resource that another process wants it. */
     public void wanted(Resource resource, String holder) {
-        carrier.accept(text(holder, resource));
+        send(List.of(text(holder, resource)));
+    }
+
+    /** Sends texts that {@link #text} has made. */
+    public void send(List<String> texts) {
+        if (!texts.isEmpty()) {
+            carrier.accept(texts);
+        }
     }
 
     /** Receives a text that {@link #text} has made. Throws {@link IllegalArgumentException} if it is no wake-up. */

@@ -62,7 +62,7 @@ final class StripedLockManager implements DistributedLockManager {
         Scheduler scheduler = from.scheduler != null ? from.scheduler : new SystemScheduler(time);
         this.ownScheduler = from.scheduler != null ? null : scheduler;
         this.census = new Census(from.maximumWaiting, from.maximumResources);
-        this.runner = new EffectRunner(store, from.observers, census, this::stripe);
+        this.runner = new EffectRunner(store, from.observers, census, this::stripe, time);
         this.forHandles = new LeaseHandle.Manager(time, this::stripe, frames, this::callback);
         this.alarm = new Alarm(scheduler, this::tick);
         FastPath fastPath = store instanceof LocalLeaseStore local ? local.fastPath(time) : null;
@@ -132,9 +132,11 @@ final class StripedLockManager implements DistributedLockManager {
     @SuppressWarnings("try") // the frame is there to be closed
     public <T extends @Nullable Object, X extends Exception> T call(
             Resource resource, LockOptions options, LockedBody<T, X> body) throws InterruptedException, X {
-        try (Lease lease = acquire(resource, options);
-                LeaseFrame frame = lease.enter()) {
+        Lease lease = acquire(resource, options);
+        try (LeaseFrame frame = lease.enter()) {
             return body.run(lease);
+        } finally {
+            lease.closeAndWait();
         }
     }
 

@@ -106,6 +106,11 @@ final class Tenure {
         scheduleRenewal();
     }
 
+    /** Whether a renewal that was sent later has succeeded. */
+    boolean countsFromAfter(Moment sentAt) {
+        return countsFrom.nanos() > sentAt.nanos();
+    }
+
     void renewalFailed() {
         renewalUnanswered = false;
     }

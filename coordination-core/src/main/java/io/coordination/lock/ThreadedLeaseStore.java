@@ -1,65 +1,82 @@
 package io.coordination.lock;
 
-import io.coordination.runtime.BriefSpin;
+import io.coordination.lock.BatchSender.Sent;
+import io.coordination.lock.CallQueue.Batch;
+import io.coordination.lock.CallQueue.Limits;
+import io.coordination.lock.CallQueue.Reply;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.Workers;
 import io.coordination.time.Alarm;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executor;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls a blocking store on a few threads of its own, and answers in time in any case. Renewals have a thread that nothing else keeps busy. Other
- * calls for one resource run in order. If too many calls wait for a thread, further ones are answered as unknown at once.
+ * Calls a blocking store on a few threads of its own, and answers in time in any case. If the store has {@link LeaseBatches}, requests that arrive
+ * during a call go out together in the next one. Acquisitions and releases of one resource keep their order. If too many of them wait, further ones are
+ * answered as unknown at once.
  *
- * <p>A grant that comes after an unknown answer is told as well: only the manager knows whether it is still wanted.
+ * <p>One thread is always free for renewals. While they are behind, they get all threads, and no lock is granted.
+ *
+ * <p>A grant or a renewal that succeeds after an unknown answer is told as well: only the manager knows whether it still counts.
  */
 public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
-    private static final int THREADS = 4;
-    private static final int MOST_WAITING = 10_000;
+    private static final int SINGLE_CALLS_AT_ONCE = 4;
+    private static final int BATCHES_AT_ONCE = 2;
 
-    /** So many calls for one resource run in a row on a thread. Then other resources get their turn. */
-    private static final int MOST_IN_A_ROW = 16;
+    /** Twice the default limit of resources: each may have a release and an acquisition. */
+    private static final int MAXIMUM_WAITING = 200_000;
+
+    /**
+     * The load of a store.
+     *
+     * @param waiting requests that wait to be sent now, and acquisitions and releases under way
+     * @param requests sent since the start
+     * @param batches calls of the store that have carried these requests
+     * @param timeouts requests that were not answered in time
+     * @param rejections requests that were refused because too many waited
+     */
+    public record Counts(int waiting, long requests, long batches, long timeouts, long rejections) {}
 
     private final BlockingLeaseStore store;
-    private final Duration patience;
+    private final BatchSender sender;
+    private final Limits limits;
     private final TimeSource time;
-    private final ExecutorService calls;
-    private final ExecutorService renewals;
-
-    /** Sorted by deadline. Answered calls at its head go when another call comes. */
-    private final Queue<Call<?>> unanswered = new ConcurrentLinkedQueue<>();
+    private final ExecutorService threads;
+    private final ExecutorService checks;
 
     /** One for all calls: a timer for each would cost more than the call of a quick store. */
     private final Alarm alarm;
 
-    /** For each resource with a running call, the calls that come after it. */
-    private final Map<Resource, Queue<Runnable>> following = new ConcurrentHashMap<>();
+    private final ReentrantLock lock = new ReentrantLock();
 
-    /** The resource of the latest acquisition, if that came before the previous call for it had ended. */
-    private volatile @Nullable Resource takenAgain;
+    // Guarded by the lock
+    private final CallQueue queue;
+    private int workers;
+    private boolean isWorkerStarting;
+    private long requests;
+    private long batches;
+    private long timeouts;
+    private long rejections;
 
     private volatile @Nullable Throwable problem;
 
@@ -70,60 +87,39 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
     public ThreadedLeaseStore(
             BlockingLeaseStore store, String name, Duration patience, TimeSource time, Scheduler scheduler) {
         this.store = store;
-        this.patience = patience;
+        this.sender = new BatchSender(store);
+        this.limits = sender.sendsSeveral()
+                ? new Limits(LeaseBatches.MAXIMUM_SIZE, BATCHES_AT_ONCE, MAXIMUM_WAITING, patience)
+                : new Limits(1, SINGLE_CALLS_AT_ONCE, MAXIMUM_WAITING, patience);
+        this.queue = new CallQueue(limits);
         this.time = time;
-        this.alarm = new Alarm(scheduler, this::giveUpLateCalls);
-        this.calls = Workers.atMost(THREADS, MOST_WAITING, name);
-        this.renewals = Workers.atMost(1, MOST_WAITING, name + "-renewal");
+        this.alarm = new Alarm(scheduler, this::expire);
+        this.threads = Workers.atMost(limits.batches() + 1, limits.batches() + 1, name);
+        this.checks = Workers.atMost(1, 100, name + "-check");
     }
 
     @Override
     public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
-        takenAgain = following.containsKey(request.resource()) ? request.resource() : null;
-        new Call<AcquireAnswer>(
-                        new Attempt(request),
-                        AcquireAnswer.Unknown::new,
-                        reply,
-                        answer -> answer instanceof AcquireAnswer.Granted,
-                        false)
-                .on(call -> runInOrder(request.resource(), call));
+        submit(StoreCall.acquire(request, reply));
     }
 
     @Override
     public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
-        new Call<RenewAnswer>(() -> store.renew(request), RenewAnswer.Unknown::new, reply, answer -> false, false)
-                .on(renewals);
+        submit(StoreCall.renew(request, reply));
     }
 
     @Override
     public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
-        Callable<ReleaseAnswer> release = () -> {
-            if (!releaseWithNext(resource, ticket)) {
-                store.release(resource, ticket);
-            }
-            return new ReleaseAnswer.Released();
-        };
-        new Call<ReleaseAnswer>(release, ReleaseAnswer.Unknown::new, reply, answer -> false, true)
-                .on(call -> runInOrder(resource, call));
+        submit(StoreCall.release(resource, ticket, reply));
     }
 
-    /** Saves a trip to the store if the next call for the resource is an acquisition. */
-    private boolean releaseWithNext(Resource resource, Ticket ticket) throws Exception {
-        Queue<Runnable> queue = following.get(resource);
-        if (queue != null && queue.isEmpty() && resource.equals(takenAgain)) {
-            // On a busy machine this thread has often displaced the one that is about to ask again
-            BriefSpin.giveWay();
+    @Override
+    public @Nullable String bottleneck() {
+        String ofStore = store.bottleneck();
+        if (ofStore != null || lastFailure != null || !locked(() -> queue.renewalsAreBehind(time.nanos()))) {
+            return ofStore;
         }
-        if (queue != null
-                && queue.peek() instanceof Call<?> next
-                && !next.isAnswered()
-                && next.work instanceof Attempt acquisition) {
-            acquisition.granted = store.reacquire(ticket, acquisition.request);
-            // A grant is told also if the call has run out of time meanwhile
-            next.isDoneLate = acquisition.granted != null;
-            return next.isDoneLate;
-        }
-        return false;
+        return "The store does not keep up with the renewals of the held leases, which go first. Check the store, hold fewer leases, or make them longer.";
     }
 
     /** {@return what went wrong with the latest call; null if it was answered} */
@@ -131,195 +127,211 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
         return problem;
     }
 
+    /** {@return the load, for meters} */
+    public Counts counts() {
+        return locked(() -> new Counts(queue.size(), requests, batches, timeouts, rejections));
+    }
+
     /** Returns what endangers leases although the store answers, with the remedy; null if nothing is known. Blocks until the store has answered. */
     public @Nullable String warning() {
         if (problem != null) {
             return null;
         }
-        CompletableFuture<Optional<String>> answer = new CompletableFuture<>();
-        new Call<Optional<String>>(
-                        () -> Optional.ofNullable(store.warning()),
-                        failure -> Optional.empty(),
-                        answer::complete,
-                        late -> false,
-                        false)
-                .on(calls);
-        return answer.join().orElse(null);
+        try {
+            return checks.submit(() -> Optional.ofNullable(store.warning()))
+                    .get(limits.timeout().toNanos(), TimeUnit.NANOSECONDS)
+                    .orElse(null);
+        } catch (ExecutionException failed) {
+            problem = failed.getCause();
+        } catch (TimeoutException late) {
+            problem = timeout();
+        } catch (RejectedExecutionException closed) {
+            problem = closed;
+        } catch (InterruptedException interrupted) {
+            InterruptibleThread.interruptAgain();
+        }
+        return null;
     }
 
     /** Takes no more calls. Waits until the earlier ones are answered, but no longer than for any answer. */
     @Override
     public void close() {
-        calls.shutdown();
-        renewals.shutdown();
+        threads.shutdown();
+        checks.shutdown();
         try {
-            boolean unused = calls.awaitTermination(patience.toNanos(), TimeUnit.NANOSECONDS);
+            boolean unused = threads.awaitTermination(limits.timeout().toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
         }
         alarm.close();
     }
 
-    private long giveUpLateCalls() {
-        while (true) {
-            Call<?> first = unanswered.peek();
-            if (first == null) {
-                return Alarm.NEVER;
-            }
-            if (!first.isAnswered() && first.deadline > time.nanos()) {
-                return first.deadline;
-            }
-            if (unanswered.remove(first)) {
-                first.giveUp();
-            }
+    private void submit(StoreCall call) {
+        StoreCall.Caller caller = call.latestCaller();
+        boolean isAdded;
+        boolean needsWorker;
+        lock.lock();
+        try {
+            long now = time.nanos();
+            isAdded = !threads.isShutdown() && queue.add(call, now);
+            rejections += isAdded ? 0 : 1;
+            needsWorker = reserveWorker(now);
+        } finally {
+            lock.unlock();
+        }
+        if (needsWorker) {
+            startWorker();
+        }
+        if (isAdded) {
+            alarm.ringNoLaterThan(caller.deadline);
+        } else {
+            Throwable full = new RejectedExecutionException(
+                    "More than " + MAXIMUM_WAITING + " calls wait for the store, or it is closed.");
+            problem = full;
+            caller.reply.accept(StoreCall.unknown(call.kind, full));
         }
     }
 
-    /** Runs a call when those for the same resource that came before it have ended, which mostly is at once. */
-    private void runInOrder(Resource resource, Runnable call) {
-        Queue<Runnable> first = new ConcurrentLinkedQueue<>();
-        Queue<Runnable> open = following.compute(resource, (same, queue) -> {
-            if (queue != null) {
-                queue.add(call);
-            }
-            return queue == null ? first : queue;
-        });
-        if (open == first) {
-            try {
-                calls.execute(() -> runAll(resource, call));
-            } catch (RejectedExecutionException full) {
-                // Calls that were added meanwhile end by their timers
-                following.remove(resource);
-                throw full;
-            }
+    /** One worker starts at a time, and takes what has arrived by then. */
+    private boolean reserveWorker(long now) {
+        if (isWorkerStarting || workers > limits.batches() || !queue.hasBatch(now)) {
+            return false;
+        }
+        isWorkerStarting = true;
+        workers++;
+        return true;
+    }
+
+    private void startWorker() {
+        try {
+            threads.execute(this::work);
+        } catch (RejectedExecutionException closed) {
+            // The running workers send the rest
+            locked(() -> {
+                isWorkerStarting = false;
+                return --workers;
+            });
         }
     }
 
-    private void runAll(Resource resource, Runnable first) {
-        int done = 0;
-        for (Runnable call = first; call != null; call = next(resource)) {
-            if (++done > MOST_IN_A_ROW) {
-                Runnable later = call;
-                try {
-                    calls.execute(() -> runAll(resource, later));
-                    return;
-                } catch (RejectedExecutionException full) {
-                    // It goes on here.
+    private void work() {
+        locked(() -> isWorkerStarting = false);
+        for (Batch batch = take(); batch != null; batch = take()) {
+            List<Sent> answered = new ArrayList<>();
+            for (Sent sent : sender.send(batch)) {
+                if (sent.answer().isDone()) {
+                    answered.add(sent);
+                } else {
+                    Object unused = sent.answer().whenComplete((answer, failure) -> answer(null, List.of(sent)));
                 }
             }
+            answer(batch, answered);
+        }
+    }
+
+    /** Returns null if this worker ends. */
+    private @Nullable Batch take() {
+        Batch batch;
+        boolean needsWorker;
+        lock.lock();
+        try {
+            long now = time.nanos();
+            batch = queue.take(now);
+            if (batch == null) {
+                workers--;
+                return null;
+            }
+            batches++;
+            requests += batch.calls().size();
+            needsWorker = reserveWorker(now);
+        } finally {
+            lock.unlock();
+        }
+        if (needsWorker) {
+            startWorker();
+        }
+        return batch;
+    }
+
+    /** @param returned the batch whose call has just returned; null for an answer that came after that */
+    private void answer(@Nullable Batch returned, List<Sent> answered) {
+        List<Object> answers = new ArrayList<>(answered.size());
+        Throwable failure = null;
+        boolean hasSuccess = false;
+        for (Sent sent : answered) {
             try {
-                call.run();
+                answers.add(Objects.requireNonNull(sent.answer().join(), "The store has returned no answer."));
+                hasSuccess = true;
+            } catch (RuntimeException failed) {
+                failure =
+                        failed instanceof CompletionException && failed.getCause() != null ? failed.getCause() : failed;
+                answers.add(StoreCall.unknown(sent.call().kind, failure));
+            }
+        }
+        if (!answered.isEmpty()) {
+            lastFailure = hasSuccess ? null : failure;
+            problem = hasSuccess ? null : failure;
+        }
+        List<Reply> replies = new ArrayList<>(answered.size());
+        boolean needsWorker = locked(() -> {
+            for (int i = 0; i < answered.size(); i++) {
+                queue.answered(answered.get(i).call(), answers.get(i), replies);
+            }
+            if (returned != null) {
+                queue.returned(returned);
+            }
+            return returned == null && reserveWorker(time.nanos());
+        });
+        if (needsWorker) {
+            startWorker();
+        }
+        tell(replies);
+    }
+
+    private long expire() {
+        long now = time.nanos();
+        if (locked(queue::due) <= now) {
+            Throwable timeout = timeout();
+            List<Reply> replies = new ArrayList<>();
+            locked(() -> {
+                queue.expire(now, timeout, replies);
+                return timeouts += replies.size();
+            });
+            if (!replies.isEmpty()) {
+                problem = timeout;
+            }
+            tell(replies);
+        }
+        return locked(queue::due);
+    }
+
+    private TimeoutException timeout() {
+        String bottleneck = bottleneck();
+        Throwable before = lastFailure;
+        return new TimeoutException("no answer within " + limits.timeout().toMillis() + " ms"
+                + (before == null ? "" : "; a call before has failed: " + before)
+                + (bottleneck == null ? "" : ". " + bottleneck));
+    }
+
+    private static void tell(List<Reply> replies) {
+        for (Reply reply : replies) {
+            try {
+                reply.caller().reply.accept(reply.answer());
             } catch (RuntimeException | Error broken) {
                 log.error(
-                        "An answer about {} could not be dealt with. Later steps still run. Please report this as a bug.",
-                        resource,
+                        "The answer {} could not be handled. Later steps still run. Please report this as a bug.",
+                        reply.answer(),
                         broken);
             }
         }
     }
 
-    private @Nullable Runnable next(Resource resource) {
-        Runnable[] next = new Runnable[1];
-        following.computeIfPresent(resource, (same, queue) -> {
-            next[0] = queue.poll();
-            return next[0] == null ? null : queue;
-        });
-        return next[0];
-    }
-
-    private final class Attempt implements Callable<AcquireAnswer> {
-        private final LeaseRequest request;
-
-        /** The answer that came with the release before it; null if none did. */
-        private @Nullable AcquireAnswer granted;
-
-        Attempt(LeaseRequest request) {
-            this.request = request;
-        }
-
-        @Override
-        public AcquireAnswer call() throws Exception {
-            return granted != null ? granted : store.acquire(request);
-        }
-    }
-
-    /** One call, answered by its thread or by the timer. */
-    private final class Call<A> implements Runnable {
-
-        private final Callable<A> work;
-        private final Function<Throwable, A> unknown;
-        private final Consumer<? super A> reply;
-        private final Predicate<A> isToldLate;
-        private boolean isDoneLate;
-        private final AtomicBoolean isAnswered = new AtomicBoolean();
-        final long deadline = time.nanos() + patience.toNanos();
-
-        /**
-         * @param isToldLate whether an answer is told after the call was answered as unknown
-         * @param isDoneLate whether the call is made after it was answered as unknown
-         */
-        Call(
-                Callable<A> work,
-                Function<Throwable, A> unknown,
-                Consumer<? super A> reply,
-                Predicate<A> isToldLate,
-                boolean isDoneLate) {
-            this.work = work;
-            this.unknown = unknown;
-            this.reply = reply;
-            this.isToldLate = isToldLate;
-            this.isDoneLate = isDoneLate;
-        }
-
-        void on(Executor threads) {
-            for (Call<?> first = unanswered.peek(); first != null && first.isAnswered(); first = unanswered.peek()) {
-                unanswered.remove(first);
-            }
-            unanswered.add(this);
-            alarm.ringNoLaterThan(deadline);
-            try {
-                threads.execute(this);
-            } catch (RejectedExecutionException full) {
-                fail(new RejectedExecutionException(
-                        "More than " + MOST_WAITING + " calls wait for the store, or it is closed.", full));
-            }
-        }
-
-        boolean isAnswered() {
-            return isAnswered.get();
-        }
-
-        @Override
-        public void run() {
-            if (isAnswered.get() && !isDoneLate) {
-                return;
-            }
-            A answer;
-            try {
-                answer = work.call();
-            } catch (Exception | LinkageError failure) {
-                lastFailure = failure;
-                fail(failure);
-                return;
-            }
-            problem = null;
-            lastFailure = null;
-            if (isAnswered.compareAndSet(false, true) || isToldLate.test(answer)) {
-                reply.accept(answer);
-            }
-        }
-
-        void giveUp() {
-            Throwable before = lastFailure;
-            fail(new TimeoutException("no answer within " + patience.toMillis() + " ms"
-                    + (before == null ? "" : "; a call before has failed: " + before)));
-        }
-
-        private void fail(Throwable failure) {
-            if (isAnswered.compareAndSet(false, true)) {
-                problem = failure;
-                reply.accept(unknown.apply(failure));
-            }
+    private <T> T locked(Supplier<T> step) {
+        lock.lock();
+        try {
+            return step.get();
+        } finally {
+            lock.unlock();
         }
     }
 }

@@ -6,6 +6,8 @@ import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LeaseState;
 import io.coordination.lock.LockOptions;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -75,12 +77,25 @@ final class CallLease {
         return mine == null || mine.state() != LeaseState.LOST ? null : exceptionOf(mine);
     }
 
-    void close() {
+    /** Releases all before it waits for the first, so that they share a call of the store. */
+    static void closeAndWait(List<CallLease> leases) {
+        List<Lease> closed =
+                leases.stream().map(CallLease::close).filter(Objects::nonNull).toList();
+        for (Lease lease : closed) {
+            if (!lease.closeAndWait()) {
+                return;
+            }
+        }
+    }
+
+    /** Returns the lease that was held; null if there was none. */
+    private @Nullable Lease close() {
         Lease mine = held;
         if (mine != null) {
             mine.close();
             held = null;
         }
+        return mine;
     }
 
     private static LeaseLostException exceptionOf(Lease lost) {

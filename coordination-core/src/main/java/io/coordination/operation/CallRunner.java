@@ -4,7 +4,6 @@ import io.coordination.lock.LeaseLostException;
 import io.coordination.runtime.EffectQueue;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.time.Scheduler;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -284,8 +283,7 @@ final class CallRunner {
         }
 
         private void giveBackLeases() {
-            List<CallLease> leases = steps.locked(call::takeLeases);
-            leases.forEach(CallLease::close);
+            CallLease.closeAndWait(steps.locked(call::takeLeases));
         }
     }
 }

@@ -9,12 +9,6 @@ public final class BriefSpin {
 
     private BriefSpin() {}
 
-    /** Lets a thread that waits for this processor run first. Returns at once if there is none. */
-    @SuppressWarnings("ThreadPriorityCheck") // only speed depends on it
-    public static void giveWay() {
-        Thread.yield();
-    }
-
     /** {@return the last answer of {@code done}} Asks until it is yes, or for a few microseconds; only once on a single processor. */
     public static boolean until(BooleanSupplier done) {
         for (int i = 0; i < MOST; i++) {

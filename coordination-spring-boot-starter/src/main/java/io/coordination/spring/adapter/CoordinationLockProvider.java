@@ -76,7 +76,7 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
             return lock;
         } finally {
             if (lock.isEmpty()) {
-                lease.close();
+                lease.closeAndWait();
             }
         }
     }
@@ -122,10 +122,12 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
         @Override
         protected void doUnlock() {
             leases.remove(lockConfiguration.getName(), lease);
-            try (lease) {
+            try {
                 if (ofFormer != null) {
                     ofFormer.unlock();
                 }
+            } finally {
+                lease.closeAndWait();
             }
         }
 
@@ -138,7 +140,7 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
             if (extended.isEmpty()) {
                 // ShedLock allows no unlock after this
                 leases.remove(times.getName(), lease);
-                lease.close();
+                lease.closeAndWait();
             }
             return extended;
         }

@@ -149,10 +149,12 @@ public class CoordinationLockRegistry
             return;
         }
         held.remove(owner);
-        try (Lease lease = before.lease) {
-            lease.ensureHeld();
+        try {
+            before.lease.ensureHeld();
         } catch (LeaseLostException lost) {
             throw new ConcurrentModificationException(lost.getMessage(), lost);
+        } finally {
+            before.lease.closeAndWait();
         }
     }
 

@@ -45,9 +45,10 @@ record BlockingCall(LockedMethod method, RunningTransaction transaction) impleme
         if (transaction.keeps(lease)) {
             return invocation.proceed();
         }
-        try (lease;
-                LeaseFrame frame = lease.enter()) {
+        try (LeaseFrame frame = lease.enter()) {
             return invocation.proceed();
+        } finally {
+            lease.closeAndWait();
         }
     }
 
@@ -58,11 +59,11 @@ record BlockingCall(LockedMethod method, RunningTransaction transaction) impleme
             transaction.keepsToo(lease);
             stage = stageOf(invocation, lease);
         } catch (Throwable failure) {
-            lease.close();
+            lease.closeAndWait();
             throw failure;
         }
         if (stage == null) {
-            lease.close();
+            lease.closeAndWait();
             return null;
         }
         return LockedFuture.of(stage, lease, method.options().onLost() == OnLost.INTERRUPT);

@@ -4,6 +4,7 @@ import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseLostException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Releases the lease when the stage of a method is done, and completes after that. */
@@ -11,6 +12,7 @@ final class LockedFuture<T extends @Nullable Object> extends CompletableFuture<T
 
     private final CompletableFuture<?> work;
     private final Lease lease;
+    private final AtomicBoolean hasEnded = new AtomicBoolean();
 
     private LockedFuture(CompletableFuture<?> work, Lease lease) {
         this.work = work;
@@ -43,8 +45,13 @@ final class LockedFuture<T extends @Nullable Object> extends CompletableFuture<T
 
     // Asked before the release: a released lease does not tell that it was lost
     private void end(@Nullable T value, @Nullable Throwable failure) {
-        LeaseLostException lost = LostLease.exceptionOf(lease);
-        lease.close();
+        if (hasEnded.compareAndSet(false, true)) {
+            LeaseLostException lost = LostLease.exceptionOf(lease);
+            Object unused = lease.closeAsync().thenRun(() -> settle(value, failure, lost));
+        }
+    }
+
+    private void settle(@Nullable T value, @Nullable Throwable failure, @Nullable LeaseLostException lost) {
         if (failure != null) {
             if (lost != null) {
                 failure.addSuppressed(lost);

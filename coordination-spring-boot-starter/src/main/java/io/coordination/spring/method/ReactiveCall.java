@@ -46,16 +46,16 @@ record ReactiveCall(LockedMethod method) implements MethodCall {
     }
 
     private static Mono<Void> release(Lease lease) {
-        return Mono.fromRunnable(lease::close);
+        return Mono.fromFuture(lease::closeAsync, true).then();
     }
 
     private static Mono<Void> releaseAfter(Lease lease, Throwable failure) {
-        return Mono.fromRunnable(() -> {
+        return Mono.defer(() -> {
             LeaseLostException lost = LostLease.exceptionOf(lease);
             if (lost != null && !(failure instanceof LeaseLostException)) {
                 failure.addSuppressed(lost);
             }
-            lease.close();
+            return release(lease);
         });
     }
 }

@@ -19,7 +19,9 @@ final class ThreadBoundTransaction implements RunningTransaction {
                 || !TransactionSynchronizationManager.isActualTransactionActive()) {
             return false;
         }
-        TransactionSynchronizationManager.registerSynchronization(new Release(lease, enter(lease)));
+        LeaseFrame frame = enter(lease);
+        TransactionSynchronizationManager.registerSynchronization(
+                new Release(lease, frame, TransactionLeases.joinedBy(lease)));
         log.debug(
                 "The lock {} was taken inside the transaction {}: it is kept until that has completed",
                 lease.resource(),
@@ -36,7 +38,7 @@ final class ThreadBoundTransaction implements RunningTransaction {
         }
     }
 
-    private record Release(Lease lease, LeaseFrame frame) implements TransactionSynchronization {
+    private record Release(Lease lease, LeaseFrame frame, TransactionLeases all) implements TransactionSynchronization {
 
         @Override
         public void beforeCommit(boolean readOnly) {
@@ -52,7 +54,7 @@ final class ThreadBoundTransaction implements RunningTransaction {
                     log.warn("The lease was lost while its transaction was being committed", lost);
                 }
             } finally {
-                lease.close();
+                all.close(lease);
             }
         }
     }

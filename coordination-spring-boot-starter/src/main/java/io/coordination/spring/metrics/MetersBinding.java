@@ -5,6 +5,7 @@ import io.coordination.causal.KeptDeadLetters;
 import io.coordination.causal.Outbox;
 import io.coordination.channel.PeerChannel;
 import io.coordination.election.InstanceCoordinator;
+import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.peer.PeerLeaseStore;
 import io.coordination.spring.websocket.SpanningBroker;
@@ -36,6 +37,7 @@ public final class MetersBinding implements SmartInitializingSingleton {
     public void afterSingletonsInstantiated() {
         MeterRegistry registry = beans.getBean(MeterRegistry.class);
         beans.getBean(LockMeters.class).bindTo(registry);
+        ifUnique(ThreadedLeaseStore.class, it -> StoreMeters.bind(it, registry));
         PeerLeaseStore store = beans.getBeanProvider(PeerLeaseStore.class).getIfAvailable();
         beans.getBeanProvider(PeerChannel.class)
                 .ifAvailable(channel -> new PeerMeters(channel, store, listed).bindTo(registry));

@@ -1,0 +1,82 @@
+package io.coordination.lock;
+
+import io.coordination.lock.CallQueue.Batch;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the call of a blocking store for one batch. */
+final class BatchSender {
+
+    /** A call, and what the store says to it. */
+    record Sent(StoreCall call, CompletableFuture<?> answer) {}
+
+    private static final ReleaseAnswer RELEASED = new ReleaseAnswer.Released();
+
+    private final BlockingLeaseStore store;
+
+    /** Null if each batch has one request. */
+    private final @Nullable LeaseBatches batches;
+
+    BatchSender(BlockingLeaseStore store) {
+        this.store = store;
+        this.batches = store.batches();
+    }
+
+    boolean sendsSeveral() {
+        return batches != null;
+    }
+
+    /** Blocks, and never throws. Returns the calls of the batch, followed by its reacquisition if that was granted. */
+    List<Sent> send(Batch batch) {
+        List<StoreCall> calls = batch.calls();
+        try {
+            StoreCall reacquisition = batch.reacquisition();
+            AcquireAnswer granted =
+                    reacquisition == null ? null : store.reacquire(calls.get(0).ticket, reacquisition.request());
+            if (reacquisition != null && granted != null) {
+                return List.of(answered(calls.get(0), RELEASED), answered(reacquisition, granted));
+            }
+            if (batches == null) {
+                return List.of(answered(calls.get(0), sendAlone(calls.get(0))));
+            }
+            List<? extends CompletableFuture<?>> answers = sendTogether(batches, batch);
+            return IntStream.range(0, calls.size())
+                    .mapToObj(i -> new Sent(calls.get(i), answers.get(i)))
+                    .toList();
+        } catch (Exception | Error failure) {
+            return calls.stream()
+                    .map(call -> new Sent(call, CompletableFuture.failedFuture(failure)))
+                    .toList();
+        }
+    }
+
+    private Object sendAlone(StoreCall call) throws Exception {
+        return switch (call.kind) {
+            case ACQUIRE -> store.acquire(call.request());
+            case RENEW -> store.renew(call.request());
+            case RELEASE -> {
+                store.release(call.resource, call.ticket);
+                yield RELEASED;
+            }
+        };
+    }
+
+    private static List<? extends CompletableFuture<?>> sendTogether(LeaseBatches batches, Batch batch)
+            throws Exception {
+        Stream<StoreCall> calls = batch.calls().stream();
+        return switch (batch.kind()) {
+            case ACQUIRE -> batches.acquire(calls.map(StoreCall::request).toList());
+            case RENEW -> batches.renew(calls.map(StoreCall::request).toList());
+            case RELEASE ->
+                batches.release(calls.map(call -> new LeaseRelease(call.resource, call.ticket))
+                        .toList());
+        };
+    }
+
+    private static Sent answered(StoreCall call, Object answer) {
+        return new Sent(call, CompletableFuture.completedFuture(answer));
+    }
+}

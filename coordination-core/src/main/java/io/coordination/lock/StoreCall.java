@@ -1,0 +1,104 @@
+package io.coordination.lock;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A request on its way to a blocking store, and the callers that wait for its answer. It belongs to one {@link CallQueue}. */
+final class StoreCall {
+
+    enum Kind {
+        ACQUIRE,
+        RELEASE,
+        RENEW
+    }
+
+    final Kind kind;
+    final Resource resource;
+    final Ticket ticket;
+
+    /** Null for a release. */
+    private @Nullable LeaseRequest request;
+
+    /** The callers that have no answer yet, and the latest one in any case. */
+    final List<Caller> callers = new ArrayList<>(1);
+
+    /** The acquisition or release of the same resource that is sent after this one. */
+    @Nullable
+    StoreCall next;
+
+    /** On the monotonic clock. */
+    long queuedAt;
+
+    boolean isSent;
+    boolean isDone;
+
+    /** Waits for the answer until its deadline. */
+    static final class Caller {
+        final Kind kind;
+        final Consumer<Object> reply;
+        long deadline;
+        boolean isAnswered;
+
+        Caller(Kind kind, Consumer<Object> reply) {
+            this.kind = kind;
+            this.reply = reply;
+        }
+    }
+
+    private StoreCall(
+            Kind kind, Resource resource, Ticket ticket, @Nullable LeaseRequest request, Consumer<Object> reply) {
+        this.kind = kind;
+        this.resource = resource;
+        this.ticket = ticket;
+        this.request = request;
+        callers.add(new Caller(kind, reply));
+    }
+
+    static StoreCall acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
+        return new StoreCall(
+                Kind.ACQUIRE,
+                request.resource(),
+                request.ticket(),
+                request,
+                answer -> reply.accept((AcquireAnswer) answer));
+    }
+
+    static StoreCall renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
+        return new StoreCall(
+                Kind.RENEW,
+                request.resource(),
+                request.ticket(),
+                request,
+                answer -> reply.accept((RenewAnswer) answer));
+    }
+
+    static StoreCall release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
+        return new StoreCall(Kind.RELEASE, resource, ticket, null, answer -> reply.accept((ReleaseAnswer) answer));
+    }
+
+    static Object unknown(Kind kind, Throwable cause) {
+        return switch (kind) {
+            case ACQUIRE -> new AcquireAnswer.Unknown(cause);
+            case RELEASE -> new ReleaseAnswer.Unknown(cause);
+            case RENEW -> new RenewAnswer.Unknown(cause);
+        };
+    }
+
+    LeaseRequest request() {
+        return Objects.requireNonNull(request, "a release has no request");
+    }
+
+    /** Sends the request of a repetition instead of this one, and answers the callers of both. */
+    void merge(StoreCall repetition) {
+        request = repetition.request;
+        callers.removeIf(caller -> caller.isAnswered);
+        callers.addAll(repetition.callers);
+    }
+
+    Caller latestCaller() {
+        return callers.get(callers.size() - 1);
+    }
+}
