@@ -41,6 +41,7 @@ class ArchitectureTests {
             io.coordination.annotation.LeaderOnly
             io.coordination.annotation.WhenBusy
             io.coordination.annotation.WithLock
+            io.coordination.jdbc.DedicatedConnections
             io.coordination.jdbc.EndedTransactions
             io.coordination.jdbc.FenceTable
             io.coordination.jdbc.InboxTable
@@ -68,6 +69,7 @@ class ArchitectureTests {
             io.coordination.redis.RedisStateStore
             io.coordination.spring.autoconfigure.SharedStatesAutoConfiguration
             io.coordination.jdbc.PostgresWakeUps
+            io.coordination.redis.DedicatedRedisConnections
             io.coordination.redis.RedisLeaseStore
             io.coordination.redis.RedisWakeUps
             io.coordination.annotation.OnStoreFailure

@@ -2,6 +2,7 @@ package io.coordination.jdbc;
 
 import java.sql.Connection;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
@@ -19,11 +20,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class CallersTransaction {
 
-    /** Longer than any wait for a lock below, so that it ends only connections that were cut silently. */
+    /** Longer than the wait for a locked row in MariaDB, so that it mostly ends connections that were cut silently. */
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-
-    /** The default of MariaDB. PostgreSQL would wait without end. */
-    private static final Duration LONGEST_WAIT_FOR_A_LOCK = Duration.ofSeconds(50);
 
     private final DataSource dataSource;
     private final JdbcTemplate jdbc;
@@ -39,23 +37,27 @@ final class CallersTransaction {
         return dataSource;
     }
 
-    /** Runs statements in this transaction. */
-    JdbcTemplate jdbc() {
-        return jdbc;
+    /** Runs statements in this transaction. Meanwhile its connection has a network timeout. */
+    <T> T runInside(Function<JdbcTemplate, T> statements) {
+        return Objects.requireNonNull(jdbc.execute((Connection connection) -> {
+            int usualTimeout = NetworkTimeout.setIfAbsent(connection, Math.toIntExact(PATIENCE.toMillis()));
+            try {
+                return statements.apply(jdbc);
+            } finally {
+                NetworkTimeout.restore(connection, usualTimeout);
+            }
+        }));
     }
 
     /** Runs statements in this transaction, or outside if the thread has none. */
     <T> T run(Function<JdbcTemplate, T> statements) {
-        return isActive() ? statements.apply(jdbc) : runOutside(statements);
+        return isActive() ? runInside(statements) : runOutside(statements);
     }
 
     /** Runs statements each of which is committed at once. They are repeated after a deadlock and the like. */
     <T> T runOutside(Function<JdbcTemplate, T> statements) {
         return own.run(alone -> {
-            // H2 has a limit of its own, and would keep this one for later users of the connection
-            if (Database.of(alone).isPostgres()) {
-                alone.setQueryTimeout((int) LONGEST_WAIT_FOR_A_LOCK.toSeconds());
-            }
+            Dialect.of(alone).limitLockWait(alone);
             return statements.apply(alone);
         });
     }

@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
-import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -64,8 +64,8 @@ final class HighWaterMarks {
     }
 
     /** Runs statements in the transaction of the calling thread. */
-    JdbcTemplate jdbc() {
-        return transaction.jdbc();
+    <T> T run(Function<JdbcTemplate, T> statements) {
+        return transaction.runInside(statements);
     }
 
     /**
@@ -83,63 +83,21 @@ final class HighWaterMarks {
             throw new IllegalStateException(failure + ": " + reason + ". " + layout.advice());
         }
         try {
-            return raise(key, number);
+            return run(jdbc -> format(jdbc).dialect().raise(jdbc, mark(jdbc, key, number)));
         } catch (DataAccessException e) {
             throw SqlErrors.explained(e, failure + ": ", layout.table(), layout.script());
         }
     }
 
-    private boolean raise(List<String> key, long number) {
-        TableFormat known = format();
-        String mark = layout.number();
-        String columns = "id, " + String.join(", ", known.afterApplication("application", layout.keys())) + ", " + mark;
-        List<Object> row = new ArrayList<>(List.of(known.id(key)));
-        known.afterApplication(known.application(), key).forEach(text -> row.add(known.fit(text)));
-        row.add(number);
-        Object[] values = row.toArray();
-        String parameters = "?, ".repeat(values.length - 1);
-
-        if (known.database().isPostgres()) {
-            // A statement that fails would end the transaction
-            String upsert = "insert into " + layout.table() + " as mark (" + columns + ") values (" + parameters
-                    + "?) on conflict (id) do update set " + mark + " = excluded." + mark + " where mark." + mark + " "
-                    + layout.allows() + " excluded." + mark;
-            return jdbc().update(upsert, values) == 1;
-        }
-        String insert = "insert into " + layout.table() + " (" + columns + ") values (" + parameters;
-        if (known.database().isMariaDbOrMySql()) {
-            // An update of a missing row would lock the gap, and two transactions that then insert there would block
-            // each other
-            String upsert = insert + "last_insert_id(?)) on duplicate key update " + mark + " = if(" + mark + " "
-                    + layout.allows() + " values(" + mark + "), last_insert_id(values(" + mark + ")), " + mark
-                    + " + last_insert_id(0))";
-            return Database.lastInsertId(jdbc(), upsert, values) != 0
-                    // With useAffectedRows the driver returns nothing if the row had this number already
-                    || layout.allows().equals("<=") && isStored(key, number, " for update");
-        }
-        if (update(key, number)) {
-            return true;
-        }
-        try {
-            return jdbc().update(insert + "?)", values) == 1;
-        } catch (DuplicateKeyException alreadyThere) {
-            // With a larger number, or inserted meanwhile by another transaction
-            if (update(key, number)) {
-                return true;
-            }
-            String look = "select id from " + layout.table() + " where id = ?";
-            if (jdbc().queryForList(look, String.class, known.id(key)).isEmpty()) {
-                // Committed after the snapshot that this transaction reads: whether the number is larger is unknown
-                throw alreadyThere;
-            }
-            return false;
-        }
-    }
-
-    private boolean update(List<String> key, long number) {
-        String sql = "update " + layout.table() + " set " + layout.number() + " = ? where id = ? and " + layout.number()
-                + " " + layout.allows() + " ?";
-        return jdbc().update(sql, number, format().id(key), number) == 1;
+    private Mark mark(JdbcTemplate jdbc, List<String> key, long number) {
+        TableFormat known = format(jdbc);
+        List<String> columns = new ArrayList<>(List.of("id"));
+        columns.addAll(known.afterApplication("application", layout.keys()));
+        columns.add(layout.number());
+        List<Object> values = new ArrayList<>(List.of(known.id(key)));
+        known.afterApplication(known.application(), key).forEach(text -> values.add(known.fit(text)));
+        values.add(number);
+        return new Mark(layout.table(), columns, values, layout.allows());
     }
 
     /** As {@link #raise}, in a transaction of its own that waits so long for others. */
@@ -154,18 +112,13 @@ final class HighWaterMarks {
 
     /** Whether a number that was stored is still there. The database may have rolled it back after an error that the caller has caught. */
     boolean isKept(List<String> key, long number) {
-        return isStored(key, number, "");
+        return run(jdbc -> mark(jdbc, key, number).stored(jdbc, "").contains(number));
     }
 
-    private boolean isStored(List<String> key, long number, String lock) {
-        String sql = "select " + layout.number() + " from " + layout.table() + " where id = ?" + lock;
-        return jdbc().queryForList(sql, Long.class, format().id(key)).contains(number);
-    }
-
-    private TableFormat format() {
+    private TableFormat format(JdbcTemplate jdbc) {
         TableFormat known = format;
         if (known == null) {
-            known = TableFormat.of(jdbc(), layout.table(), layout.application());
+            known = TableFormat.of(jdbc, layout.table(), layout.application());
             format = known;
         }
         return known;

@@ -2,11 +2,13 @@ package io.coordination.jdbc;
 
 import io.coordination.ProcessId;
 import io.coordination.causal.Inbox;
+import io.coordination.causal.Inbox.Handling;
 import io.coordination.causal.MessageId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.springframework.dao.DataAccessException;
@@ -100,18 +102,20 @@ public final class JdbcInbox implements Inbox {
     @Override
     public void forget(ProcessId sender) {
         String sql = "delete from " + table.name() + " where receiver = ? and sender = ?";
-        transaction().executeWithoutResult(status -> jdbc().update(sql, receiver, sender.toString()));
+        transaction()
+                .executeWithoutResult(status -> inTransaction(jdbc -> jdbc.update(sql, receiver, sender.toString())));
     }
 
     @Override
     public Set<ProcessId> senders() {
         String sql = "select distinct sender from " + table.name() + " where receiver = ?";
-        List<String> senders = transaction().execute(status -> jdbc().queryForList(sql, String.class, receiver));
+        List<String> senders =
+                transaction().execute(status -> inTransaction(jdbc -> jdbc.queryForList(sql, String.class, receiver)));
         return Objects.requireNonNull(senders).stream().map(ProcessId::parse).collect(Collectors.toSet());
     }
 
-    private JdbcTemplate jdbc() {
-        return HighWaterMarks.ofTransaction(numbers).jdbc();
+    private <T> T inTransaction(Function<JdbcTemplate, T> statement) {
+        return HighWaterMarks.ofTransaction(numbers).run(statement);
     }
 
     /** That of the caller, or a new one: after a commit Spring would still join the ended transaction, and could lose what is written then. */

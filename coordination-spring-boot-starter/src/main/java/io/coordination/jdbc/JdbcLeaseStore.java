@@ -1,28 +1,41 @@
 package io.coordination.jdbc;
 
+import io.coordination.jdbc.ConnectionPool.Purpose;
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.BlockingLeaseStore;
+import io.coordination.lock.LeaseBatches;
+import io.coordination.lock.LeaseRelease;
 import io.coordination.lock.LeaseRequest;
+import io.coordination.lock.ReleaseAnswer;
 import io.coordination.lock.RenewAnswer;
 import io.coordination.lock.Resource;
 import io.coordination.lock.SharedWakeUps;
 import io.coordination.lock.Ticket;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.IntStream;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
- * Keeps leases in a database: PostgreSQL, MariaDB, MySQL or H2. A lease is taken and released in one statement each, on a connection and in a transaction of
- * its own. Only the clock of the database counts, at the beginning of the statement. After a fail-over it must be about the same.
+ * Keeps leases in a database: PostgreSQL, MariaDB, MySQL or H2. Any number of leases are taken and released in one statement each, outside of the caller's transaction. Only the
+ * clock of the database counts. After a fail-over it must be about the same. Give it {@link DedicatedConnections}, so that it never waits for the pool of the application.
  *
  * <p>The row of a released lock stays for a day, and its next token is larger. Without a row, tokens begin at the clock; see {@link #sweep}.
  *
@@ -32,13 +45,13 @@ import org.springframework.jdbc.core.JdbcTemplate;
 public final class JdbcLeaseStore implements BlockingLeaseStore {
 
     private static final int SWEPT_AT_A_TIME = 500;
-    private static final int SEEN_AT_A_TIME = 1_000;
 
     private final OwnConnections database;
     private final LockTable table;
     private final @Nullable SharedWakeUps wakeUps;
-    private final boolean wakesAll;
-    private volatile @Nullable LeaseSql sql;
+    private final FailureIsolation isolation;
+    private final AtomicReference<@Nullable LeaseProtocol> protocol = new AtomicReference<>();
+    private volatile boolean isDurable;
 
     /**
      * A store with its own table.
@@ -50,7 +63,17 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
         this.database = new OwnConnections(dataSource, patience);
         this.table = table;
         this.wakeUps = wakeUps;
-        this.wakesAll = wakeUps != null && wakeUps.reachesAll();
+        this.isolation = new FailureIsolation(this::blocked, patience);
+    }
+
+    /**
+     * Checks that locks work on the database of a connection. It needs no table.
+     *
+     * @throws IllegalStateException if they do not
+     */
+    public static void checkDatabase(Connection connection) {
+        JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
+        Dialect.of(jdbc).requireLocks(jdbc);
     }
 
     /**
@@ -61,7 +84,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
      */
     public void check() throws SQLException {
         try {
-            Object unused = database.run(jdbc -> jdbc.queryForList(sql(jdbc).look(), ""));
+            Object unused = database.run(jdbc -> protocol(jdbc).rows().read(jdbc, List.of("")));
         } catch (DataAccessException e) {
             // Also what the server says when the connection is made, such as that there is no such database
             RuntimeException explained = SqlErrors.explained(e, "", table.name(), LockTable.SCRIPT);
@@ -74,65 +97,61 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
 
     @Override
     public AcquireAnswer acquire(LeaseRequest request) throws SQLException {
-        LeaseRow row = run(jdbc -> sql(jdbc).take(jdbc, request));
-        if (row.isGrantedTo(request)) {
-            // Without wake-ups the holder does not hear of later waiters
-            boolean othersMayWait = !wakesAll || !row.next().isEmpty() || row.othersWait();
-            return new AcquireAnswer.Granted(row.tokenBase(), request.sentAt(), othersMayWait);
-        }
-        if (!wakesAll) {
-            return new AcquireAnswer.Busy(
-                    Duration.ZERO, row.busy().holder(), row.busy().elsewhere());
-        }
-        if (wakeUps != null && row.isHeldAndNextIs(request)) {
-            wakeUps.wanted(request.resource(), row.process());
-        }
-        return row.busy();
+        return unwrapped(() -> acquireAll(List.of(request)).get(0));
     }
 
     @Override
     public AcquireAnswer.@Nullable Granted reacquire(Ticket released, LeaseRequest request) throws SQLException {
-        long base = run(jdbc -> sql(jdbc).retake(jdbc, released, request));
-        return base == 0 ? null : new AcquireAnswer.Granted(base, request.sentAt(), !wakesAll);
+        return unwrapped(() ->
+                        database.run(jdbc -> Optional.ofNullable(protocol(jdbc).reacquire(jdbc, released, request))))
+                .orElse(null);
     }
 
     @Override
     public RenewAnswer renew(LeaseRequest request) throws SQLException {
-        return run(jdbc -> {
-            String id = sql(jdbc).id(request.resource());
-            String ticket = request.ticket().toString();
-            String renew = "update " + table.name() + " set lease_until = greatest(lease_until, "
-                    + sql(jdbc).now() + " + ?) where id = ? and owner = ?";
-            jdbc.update(renew, LeaseSql.micros(request.lease()), id, ticket);
-            // Some drivers do not count a row that the update leaves as it is
-            String look = "select next_ticket + others_wait from " + table.name() + " where id = ? and owner = ?";
-            List<Long> waiting = jdbc.queryForList(look, Long.class, id, ticket);
-            return waiting.isEmpty()
-                    ? new RenewAnswer.NotHeld()
-                    : new RenewAnswer.Renewed(request.sentAt(), !wakesAll || waiting.get(0) != 0);
-        });
+        return unwrapped(() -> renewAll(List.of(request)).get(0));
     }
 
     @Override
     public void release(Resource resource, Ticket ticket) throws SQLException {
-        boolean othersWait = run(jdbc -> {
-            Object[] held = {sql(jdbc).id(resource), ticket.toString()};
-            String release = "update " + table.name() + " set owner = '', others_wait = 0, lease_until = "
-                    + sql(jdbc).now() + " where id = ? and owner = ?";
-            if (jdbc.update(release + " and next_ticket = 0 and others_wait = 0", held) > 0) {
-                return false;
+        Object unused = unwrapped(() -> releaseAll(List.of(new LeaseRelease(resource, ticket))));
+    }
+
+    @Override
+    public LeaseBatches batches() {
+        return new LeaseBatches() {
+            @Override
+            public List<CompletableFuture<AcquireAnswer>> acquire(List<LeaseRequest> requests) {
+                return isolation.run(requests, LeaseRequest::resource, JdbcLeaseStore.this::acquireAll);
             }
-            if (jdbc.update(release, held) > 0) {
-                return true;
+
+            @Override
+            public List<CompletableFuture<RenewAnswer>> renew(List<LeaseRequest> requests) {
+                return isolation.run(requests, LeaseRequest::resource, JdbcLeaseStore.this::renewAll);
             }
-            jdbc.update(
-                    "update " + table.name() + " set next_owner = '', next_ticket = 0 where id = ? and next_owner = ?",
-                    held);
-            return false;
-        });
-        if (othersWait && wakeUps != null) {
-            wakeUps.free(resource);
+
+            @Override
+            public List<CompletableFuture<ReleaseAnswer>> release(List<LeaseRelease> releases) {
+                return isolation.run(releases, LeaseRelease::resource, JdbcLeaseStore.this::releaseAll);
+            }
+        };
+    }
+
+    @Override
+    public @Nullable String bottleneck() {
+        return database.bottleneck();
+    }
+
+    /** Asks the database until it has once said that its commits are durable. */
+    @Override
+    public @Nullable String warning() {
+        if (isDurable) {
+            return null;
         }
+        Optional<String> warning =
+                database.run(jdbc -> Optional.ofNullable(Dialect.of(jdbc).durabilityWarning(jdbc)));
+        isDurable = warning.isEmpty();
+        return warning.orElse(null);
     }
 
     /**
@@ -142,25 +161,20 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
      */
     public List<Resource> free(List<Resource> awaited) throws SQLException {
         List<Resource> free = new ArrayList<>();
-        for (int from = 0; from < awaited.size(); from += SEEN_AT_A_TIME) {
-            List<Resource> some = awaited.subList(from, Math.min(awaited.size(), from + SEEN_AT_A_TIME));
-            free.addAll(run(jdbc -> free(jdbc, some)));
+        for (int from = 0; from < awaited.size(); from += LeaseBatches.MAXIMUM_SIZE) {
+            List<Resource> some = awaited.subList(from, Math.min(awaited.size(), from + LeaseBatches.MAXIMUM_SIZE));
+            free.addAll(unwrapped(() -> database.run(jdbc -> free(jdbc, some))));
         }
         return free;
     }
 
     private List<Resource> free(JdbcTemplate jdbc, List<Resource> awaited) {
-        List<String> ids = awaited.stream().map(sql(jdbc)::id).toList();
-        // Filled up to a power of two, so that there are few different statements to prepare
-        int parameters = Integer.highestOneBit(ids.size() * 2 - 1);
-        Object[] values = Arrays.copyOf(ids.toArray(), parameters);
-        Arrays.fill(values, ids.size(), parameters, ids.get(0));
-        String look = "select id from " + table.name() + " where lease_until > "
-                + sql(jdbc).now() + " and id in (?" + ", ?".repeat(parameters - 1) + ")";
-        Set<String> held = Set.copyOf(jdbc.queryForList(look, String.class, values));
-        return IntStream.range(0, ids.size())
-                .filter(i -> !held.contains(ids.get(i)))
-                .mapToObj(awaited::get)
+        LockRows rows = protocol(jdbc).rows();
+        Map<String, LeaseRow> found =
+                rows.read(jdbc, awaited.stream().map(rows::id).toList());
+        found.values().removeIf(row -> !row.isHeld());
+        return awaited.stream()
+                .filter(resource -> !found.containsKey(rows.id(resource)))
                 .toList();
     }
 
@@ -173,41 +187,71 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
      * @throws SQLException if the database does not answer
      */
     public int sweep(Duration age) throws SQLException {
-        long micros = LeaseSql.micros(age);
         int swept = 0;
-        List<String> ids;
-        do {
-            // Without locking the rows, so that no caller has to wait for them
-            ids = run(jdbc -> jdbc.queryForList(
-                    "select id from " + table.name() + " where " + isOld(jdbc) + " limit " + SWEPT_AT_A_TIME,
-                    String.class,
-                    micros,
-                    micros));
-            for (String id : ids) {
-                String delete = "delete from " + table.name() + " where id = ? and ";
-                swept += run(jdbc -> jdbc.update(delete + isOld(jdbc), id, micros, micros));
+        while (true) {
+            List<String> ids =
+                    unwrapped(() -> database.run(jdbc -> protocol(jdbc).rows().unused(jdbc, age, SWEPT_AT_A_TIME)));
+            if (!ids.isEmpty()) {
+                swept += unwrapped(
+                        () -> database.run(jdbc -> protocol(jdbc).rows().deleteIfUnused(jdbc, ids, age)));
             }
-        } while (ids.size() == SWEPT_AT_A_TIME);
-        return swept;
-    }
-
-    private String isOld(JdbcTemplate jdbc) {
-        return "lease_until < %1$s - ? and token_base < %1$s - ?"
-                .formatted(sql(jdbc).now());
-    }
-
-    private LeaseSql sql(JdbcTemplate jdbc) {
-        LeaseSql known = sql;
-        if (known == null) {
-            known = LeaseSql.of(jdbc, table);
-            sql = known;
+            if (ids.size() < SWEPT_AT_A_TIME) {
+                return swept;
+            }
         }
-        return known;
     }
 
-    private <T> T run(Function<JdbcTemplate, T> statements) throws SQLException {
+    private List<AcquireAnswer> acquireAll(List<LeaseRequest> requests) {
+        return waking((jdbc, texts) -> protocol(jdbc).acquire(jdbc, requests, texts));
+    }
+
+    private List<RenewAnswer> renewAll(List<LeaseRequest> requests) {
+        return database.run(Purpose.RENEWAL, jdbc -> protocol(jdbc).renew(jdbc, requests));
+    }
+
+    private List<ReleaseAnswer> releaseAll(List<LeaseRelease> releases) {
+        return waking((jdbc, texts) -> protocol(jdbc).release(jdbc, releases, texts));
+    }
+
+    /** Sends the wake-ups after the connection is given back, as sending may need one. */
+    private <T> T waking(BiFunction<JdbcTemplate, Set<String>, T> statements) {
+        Set<String> texts = new LinkedHashSet<>();
         try {
-            return database.run(statements);
+            return database.run(jdbc -> statements.apply(jdbc, texts));
+        } finally {
+            if (wakeUps != null) {
+                wakeUps.send(List.copyOf(texts));
+            }
+        }
+    }
+
+    private Set<Resource> blocked(List<Resource> suspects) {
+        return database.run(jdbc -> {
+            LockRows rows = protocol(jdbc).rows();
+            try {
+                Set<String> blocked =
+                        rows.blocked(jdbc, suspects.stream().map(rows::id).toList());
+                return suspects.stream()
+                        .filter(resource -> blocked.contains(rows.id(resource)))
+                        .collect(Collectors.toSet());
+            } catch (BadSqlGrammarException beforeSkipLocked) {
+                // MariaDB before 10.6 and MySQL before 8
+                return Set.of();
+            }
+        });
+    }
+
+    private LeaseProtocol protocol(JdbcTemplate jdbc) {
+        if (protocol.get() == null) {
+            protocol.compareAndSet(
+                    null, new LeaseProtocol(new LockRows(jdbc, table), wakeUps != null && wakeUps.reachesAll()));
+        }
+        return Objects.requireNonNull(protocol.get());
+    }
+
+    private static <T> T unwrapped(Supplier<T> statements) throws SQLException {
+        try {
+            return statements.get();
         } catch (DataAccessException e) {
             if (e.getCause() instanceof SQLException cause) {
                 throw cause;

@@ -9,6 +9,7 @@ import io.coordination.time.HybridClock;
 import io.coordination.time.TimeSource;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
@@ -23,10 +24,7 @@ import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Keeps durable messages in the database of the application: PostgreSQL, MariaDB, MySQL or H2. A message is written in the transaction of its caller.
@@ -35,8 +33,11 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 public final class JdbcOutbox implements Outbox {
 
+    /** For the statements outside of the caller's transaction. */
+    private static final Duration NETWORK_TIMEOUT = Duration.ofSeconds(15);
+
     private final CallersTransaction transaction;
-    private final TransactionTemplate own;
+    private final OwnConnections own;
     private final OutboxTable table;
     private final TimeSource clock = new SystemTimeSource();
     private final HybridClock order = new HybridClock();
@@ -45,7 +46,7 @@ public final class JdbcOutbox implements Outbox {
     /** An outbox in the data source on which the transactions begin that publish. */
     public JdbcOutbox(DataSource dataSource, OutboxTable table) {
         this.transaction = new CallersTransaction(dataSource);
-        this.own = new TransactionTemplate(new DataSourceTransactionManager(transaction.dataSource()));
+        this.own = new OwnConnections(dataSource, NETWORK_TIMEOUT);
         this.table = table;
     }
 
@@ -79,8 +80,7 @@ public final class JdbcOutbox implements Outbox {
         List<Object[]> values = IntStream.range(0, messages.size())
                 .mapToObj(i -> values(messages.get(i), owner, ids.get(i)))
                 .toList();
-        JdbcTemplate jdbc = transaction.jdbc();
-        return explained(() -> own.execute(status -> {
+        return explained(() -> own.runInTransaction(jdbc -> {
             int[] changed = jdbc.batchUpdate(claim, values);
             return IntStream.range(0, changed.length)
                     .filter(i -> changed[i] != 0
@@ -107,19 +107,17 @@ public final class JdbcOutbox implements Outbox {
     public void remove(Collection<String> keys) {
         String sql = "delete from " + table.name() + " where id = ?";
         List<Object[]> values = keys.stream().map(key -> new Object[] {key}).toList();
-        int[] unused = explained(() -> own.execute(status -> transaction.jdbc().batchUpdate(sql, values)));
+        int[] unused = explained(() -> own.runInTransaction(jdbc -> jdbc.batchUpdate(sql, values)));
     }
 
     @Override
     public Map<ProcessId, Long> owners() {
         String sql = "select owner, min(written_at), count(*) from " + table.name()
                 + " where application = ? group by owner";
-        List<Owner> owners = explained(() -> transaction
-                .jdbc()
-                .query(
-                        sql,
-                        (row, number) -> new Owner(ProcessId.parse(row.getString(1)), row.getLong(2), row.getLong(3)),
-                        table.application()));
+        List<Owner> owners = explained(() -> own.run(jdbc -> jdbc.query(
+                sql,
+                (row, number) -> new Owner(ProcessId.parse(row.getString(1)), row.getLong(2), row.getLong(3)),
+                table.application())));
         size = owners.stream().mapToLong(Owner::messages).sum();
         return owners.stream().collect(Collectors.toMap(Owner::process, Owner::oldest));
     }
@@ -129,7 +127,7 @@ public final class JdbcOutbox implements Outbox {
     @Override
     public Set<ProcessId> senders() {
         String sql = "select distinct sender from " + table.name() + " where sender is not null";
-        return explained(() -> transaction.jdbc().queryForList(sql, String.class)).stream()
+        return explained(() -> own.run(jdbc -> jdbc.queryForList(sql, String.class))).stream()
                 .map(ProcessId::parse)
                 .collect(Collectors.toSet());
     }
@@ -144,10 +142,10 @@ public final class JdbcOutbox implements Outbox {
         String sql = "select id, sender, message_number, topic, payload from " + table.name()
                 + " where owner = ? and application = ?"
                 + " order by case when sender is null then 1 else 0 end, sender, message_number, written_at";
-        JdbcTemplate limited = new JdbcTemplate(transaction.dataSource(), true);
-        limited.setMaxRows(most);
-        return explained(
-                () -> limited.query(sql, (row, number) -> read(row, owner), owner.toString(), table.application()));
+        return explained(() -> own.run(jdbc -> {
+            jdbc.setMaxRows(most);
+            return jdbc.query(sql, (row, number) -> read(row, owner), owner.toString(), table.application());
+        }));
     }
 
     private static Row read(ResultSet row, ProcessId owner) throws SQLException {

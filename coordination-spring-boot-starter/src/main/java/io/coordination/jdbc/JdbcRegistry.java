@@ -30,9 +30,9 @@ public final class JdbcRegistry implements Registry {
 
     @Override
     public void put(String id, ProcessId process, String details, Duration lifetime) {
-        long micros = LeaseSql.micros(lifetime);
+        long micros = Sql.micros(lifetime);
         int unused = database.run(jdbc -> {
-            String now = Database.of(jdbc).now();
+            String now = Dialect.of(jdbc).now();
             int renewed = jdbc.update(
                     "update " + table + " set token_base = case when lease_until > " + now + " then token_base else "
                             + now + " end, lease_until = " + now + " + ? where id = ?",
@@ -62,7 +62,7 @@ public final class JdbcRegistry implements Registry {
         return database.run(jdbc -> jdbc.query(
                 "select next_owner, lock_key, token_base, lease_until from " + table
                         + " where id between ? and ? and lease_until > "
-                        + Database.of(jdbc).now(),
+                        + Dialect.of(jdbc).now(),
                 (row, number) ->
                         new Entry(ProcessId.parse(row.getString(1)), row.getString(2), row.getLong(3), row.getLong(4)),
                 scope + 0,

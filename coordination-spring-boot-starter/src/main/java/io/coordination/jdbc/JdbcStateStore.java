@@ -78,7 +78,7 @@ public final class JdbcStateStore implements SharedStateStore {
         List<StoredState> found = run(jdbc -> {
             TableFormat known = format(jdbc);
             String sql = "select state, version, token, transition_id, stamp, definition, pending_to, pending_until - "
-                    + known.database().now() + " from " + table.name() + " where id = ?";
+                    + known.dialect().now() + " from " + table.name() + " where id = ?";
             return jdbc.query(sql, (row, number) -> read(row), known.id(List.of(machine, key)));
         });
         return found.isEmpty() ? null : found.get(0);
@@ -111,7 +111,7 @@ public final class JdbcStateStore implements SharedStateStore {
 
     private int write(JdbcTemplate jdbc, String machine, String key, String expected, StoredState next) {
         TableFormat known = format(jdbc);
-        String now = known.database().now();
+        String now = known.dialect().now();
         String id = known.id(List.of(machine, key));
         Pending pending = next.pending();
         List<@Nullable Object> values = new ArrayList<>(Arrays.asList(
@@ -122,7 +122,7 @@ public final class JdbcStateStore implements SharedStateStore {
                 next.stamp(),
                 next.definition(),
                 pending == null ? null : known.fit(pending.to()),
-                pending == null ? 0 : LeaseSql.micros(pending.left()),
+                pending == null ? 0 : Sql.micros(pending.left()),
                 id));
         if (expected.isEmpty()) {
             values.add(known.fit(machine.substring(0, Math.min(machine.length(), 255))));
@@ -130,8 +130,7 @@ public final class JdbcStateStore implements SharedStateStore {
             String insert = "insert into " + table.name() + " (state, version, token, transition_id, stamp, definition,"
                     + " pending_to, pending_until, id, machine, state_key" + known.lastColumn()
                     + ") values (?, ?, ?, ?, ?, ?, ?, " + now + " + ?, ?, ?, ?" + known.lastValue() + ")"
-                    // There an error would end the transaction of the caller
-                    + (known.database().isPostgres() ? " on conflict do nothing" : "");
+                    + known.dialect().unlessPresent();
             try {
                 return jdbc.update(insert, values.toArray());
             } catch (DuplicateKeyException anotherWasFirst) {

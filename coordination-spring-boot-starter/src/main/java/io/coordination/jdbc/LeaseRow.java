@@ -1,7 +1,6 @@
 package io.coordination.jdbc;
 
 import io.coordination.lock.AcquireAnswer;
-import io.coordination.lock.LeaseRequest;
 import io.coordination.lock.LockStatus;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -9,49 +8,58 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 
 /**
- * The row of a lock after a request.
+ * The row of a lock.
  *
  * @param owner the ticket that holds the lease, or held it last; empty if it was released
  * @param thread that of the owner, for people
  * @param tokenBase of the latest grant
  * @param remaining microseconds until the lease ends; not positive if it is free
- * @param next the earliest ticket that is known to wait; empty if none is
- * @param othersWait whether more tickets may wait
+ * @param next the ticket that is served next; empty if none is chosen
+ * @param othersWait 0 if no further ticket waits, {@link #UNLISTED}, or from {@link #QUEUED} on
  */
-record LeaseRow(String owner, String thread, long tokenBase, long remaining, String next, boolean othersWait) {
+record LeaseRow(String id, String owner, String thread, long tokenBase, long remaining, String next, int othersWait) {
 
     /** Microseconds for which a free lock is reserved for the next ticket. */
     static final long RESERVATION = 250_000;
 
-    /** The columns; %s is the present time. */
-    static final String COLUMNS = "owner, thread, token_base, lease_until - %s, next_owner, others_wait";
+    /** The queue does not say who waits, so all must be woken. Releases 0.1 and 0.2 write this value, and read any other but 0 alike. */
+    static final int UNLISTED = 1;
+
+    /** All further waiters are in the queue. The value rises when one leaves, so that a release does not choose that one. */
+    static final int QUEUED = 2;
+
+    /** @param now SQL for the present time */
+    static String columns(String now) {
+        return "id, owner, thread, token_base, lease_until - " + now + ", next_owner, others_wait";
+    }
 
     static LeaseRow read(ResultSet row, int number) throws SQLException {
         return new LeaseRow(
                 row.getString(1),
                 row.getString(2),
-                row.getLong(3),
+                row.getString(3),
                 row.getLong(4),
-                row.getString(5),
-                row.getInt(6) != 0);
+                row.getLong(5),
+                row.getString(6),
+                row.getInt(7));
     }
 
-    boolean isGrantedTo(LeaseRequest request) {
-        return owner.equals(request.ticket().toString());
+    /** The process in the text of a ticket. */
+    static String process(String ticket) {
+        return ticket.substring(0, Math.max(0, ticket.lastIndexOf('@')));
     }
 
-    /** Whether the holder should hear of this request. */
-    boolean isHeldAndNextIs(LeaseRequest request) {
-        return isHeld() && next.equals(request.ticket().toString());
+    /** The time in the text of a ticket; 0 for the empty text. */
+    static long micros(String ticket) {
+        return ticket.isEmpty() ? 0 : Long.parseLong(ticket.substring(ticket.lastIndexOf('@') + 1));
     }
 
-    private boolean isHeld() {
+    boolean isHeld() {
         return remaining > 0;
     }
 
-    /** The process that holds the lease. */
-    String process() {
-        return owner.substring(0, Math.max(0, owner.lastIndexOf('@')));
+    boolean hasWaiters() {
+        return !next.isEmpty() || othersWait != 0;
     }
 
     AcquireAnswer.Busy busy() {
@@ -60,7 +68,9 @@ record LeaseRow(String owner, String thread, long tokenBase, long remaining, Str
         Duration askAgain = Duration.of(Math.max(0, micros), ChronoUnit.MICROS);
         return isHeld()
                 ? new AcquireAnswer.Busy(
-                        askAgain, process() + " (" + thread + ")", LockStatus.Elsewhere.read(process(), tokenBase))
+                        askAgain,
+                        process(owner) + " (" + thread + ")",
+                        LockStatus.Elsewhere.read(process(owner), tokenBase))
                 : new AcquireAnswer.Busy(askAgain, null);
     }
 }

@@ -1,24 +1,32 @@
 package io.coordination.jdbc;
 
+import io.coordination.jdbc.ConnectionPool.Purpose;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.ClassUtils;
 
 /** Runs statements outside of the caller's transaction. Each is committed at once. */
 final class OwnConnections {
@@ -28,14 +36,24 @@ final class OwnConnections {
     private static final int ATTEMPTS = 5;
     private static final long SHORTEST_PAUSE = TimeUnit.MILLISECONDS.toNanos(2);
 
+    /** A shorter wait for a pool is usual. */
+    private static final long LONG_WAIT = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** Null if all connections come from {@link #dataSource}. */
+    private final @Nullable DedicatedConnections dedicated;
+
     /** Spring finds the connection of a thread by its data source. No transaction has one for this object. */
-    private final DataSource dataSource;
+    private final DelegatingDataSource dataSource;
 
-    private final int patience;
+    private final Duration timeout;
 
-    OwnConnections(DataSource dataSource, Duration patience) {
-        this.dataSource = new DelegatingDataSource(target(dataSource));
-        this.patience = Math.toIntExact(patience.toMillis());
+    /** Since when each thread waits for a connection of the data source. */
+    private final Map<Thread, Long> waiting = new ConcurrentHashMap<>();
+
+    OwnConnections(DataSource dataSource, Duration timeout) {
+        this.dedicated = dataSource instanceof DedicatedConnections own ? own : null;
+        this.dataSource = new DelegatingDataSource(dedicated == null ? target(dataSource) : dedicated.application());
+        this.timeout = timeout;
     }
 
     /** The data source behind a proxy that hands out the connection of the caller's transaction. */
@@ -47,9 +65,13 @@ final class OwnConnections {
 
     /** Repeats the statements after a deadlock and the like, so a repetition must do no harm. */
     <T> T run(Function<JdbcTemplate, T> statements) {
+        return run(Purpose.OTHER, statements);
+    }
+
+    <T> T run(Purpose purpose, Function<JdbcTemplate, T> statements) {
         for (int attempt = 1; ; attempt++) {
             try {
-                return runOnce(statements);
+                return runOnce(purpose, statements);
             } catch (DataAccessException failure) {
                 if (attempt == ATTEMPTS || !SqlErrors.isWorthAnotherAttempt(failure)) {
                     throw failure;
@@ -59,47 +81,89 @@ final class OwnConnections {
         }
     }
 
-    private <T> T runOnce(Function<JdbcTemplate, T> statements) {
-        try (Connection connection = dataSource.getConnection()) {
-            boolean commitsItself = connection.getAutoCommit();
-            int usualLimit = limit(connection, patience);
-            TransactionSynchronizationManager.bindResource(dataSource, new ConnectionHolder(connection));
-            try {
-                if (!commitsItself) {
-                    connection.setAutoCommit(true);
-                }
-                return statements.apply(new JdbcTemplate(dataSource, true));
-            } finally {
-                TransactionSynchronizationManager.unbindResource(dataSource);
-                restore(connection, commitsItself, usualLimit);
-            }
+    /** As {@link #run}, with one commit for all statements. */
+    <T> T runInTransaction(Function<JdbcTemplate, T> statements) {
+        TransactionTemplate transaction = new TransactionTemplate(new DataSourceTransactionManager(dataSource));
+        return run(jdbc -> Objects.requireNonNull(transaction.execute(status -> statements.apply(jdbc))));
+    }
+
+    /** As {@link io.coordination.lock.LeaseStore#bottleneck}. */
+    @Nullable
+    String bottleneck() {
+        long now = System.nanoTime();
+        long waited =
+                waiting.values().stream().mapToLong(since -> now - since).max().orElse(0);
+        return waited < LONG_WAIT
+                ? null
+                : "The connection pool " + poolName() + " has had no connection for the locks for "
+                        + TimeUnit.NANOSECONDS.toMillis(waited)
+                        + " ms: it is exhausted, or cannot connect. Give the locks a DataSource of their own, and name it in coordination.jdbc.data-source.";
+    }
+
+    /** The text of some pools shows their URL, which may have a password. */
+    private String poolName() {
+        DataSource pool = Objects.requireNonNull(dataSource.getTargetDataSource());
+        BeanWrapperImpl properties = new BeanWrapperImpl(pool);
+        Object name = properties.isReadableProperty("poolName") ? properties.getPropertyValue("poolName") : null;
+        return name == null ? ClassUtils.getUserClass(pool).getName() : name.toString();
+    }
+
+    private <T> T runOnce(Purpose purpose, Function<JdbcTemplate, T> statements) {
+        try {
+            Optional<T> result = dedicated == null
+                    ? Optional.empty()
+                    : dedicated.use(purpose, timeout, connection -> {
+                        NetworkTimeout.set(connection, Math.toIntExact(timeout.toMillis()));
+                        return runOn(connection, statements);
+                    });
+            return result.isPresent() ? result.get() : runInPool(statements);
         } catch (SQLException e) {
             throw new CannotGetJdbcConnectionException("No connection outside of the caller's transaction", e);
         }
     }
 
-    /** Not every pool does this. */
-    private static void restore(Connection connection, boolean commitsItself, int usualLimit) {
-        try {
-            if (!commitsItself) {
-                connection.setAutoCommit(false);
+    private <T> T runInPool(Function<JdbcTemplate, T> statements) throws SQLException {
+        try (Connection connection = borrow()) {
+            boolean commitsItself = connection.getAutoCommit();
+            int usualTimeout = NetworkTimeout.set(connection, Math.toIntExact(timeout.toMillis()));
+            try {
+                if (!commitsItself) {
+                    connection.setAutoCommit(true);
+                }
+                return runOn(connection, statements);
+            } finally {
+                if (!commitsItself) {
+                    restoreManualCommit(connection);
+                }
+                NetworkTimeout.restore(connection, usualTimeout);
             }
-            limit(connection, usualLimit);
-        } catch (SQLException broken) {
-            log.debug("A connection is broken, which its pool will find out", broken);
         }
     }
 
-    /** {@return the limit before} Without one, a connection that was cut silently would block its thread for ever. Not every driver has one. */
-    private static int limit(Connection connection, int millis) throws SQLException {
+    private Connection borrow() throws SQLException {
+        waiting.put(Thread.currentThread(), System.nanoTime());
         try {
-            int before = connection.getNetworkTimeout();
-            if (before != millis) {
-                connection.setNetworkTimeout(Runnable::run, millis);
-            }
-            return before;
-        } catch (SQLFeatureNotSupportedException notThere) {
-            return millis;
+            return dataSource.getConnection();
+        } finally {
+            waiting.remove(Thread.currentThread());
+        }
+    }
+
+    private <T> T runOn(Connection connection, Function<JdbcTemplate, T> statements) {
+        TransactionSynchronizationManager.bindResource(dataSource, new ConnectionHolder(connection));
+        try {
+            return statements.apply(new JdbcTemplate(dataSource, true));
+        } finally {
+            TransactionSynchronizationManager.unbindResource(dataSource);
+        }
+    }
+
+    /** Not every pool does this. */
+    private static void restoreManualCommit(Connection connection) {
+        try {
+            connection.setAutoCommit(false);
+        } catch (SQLException broken) {
+            log.debug("A connection is broken, which its pool will find out", broken);
         }
     }
 }

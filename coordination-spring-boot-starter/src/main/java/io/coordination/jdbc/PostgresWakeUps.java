@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
@@ -51,7 +52,7 @@ public final class PostgresWakeUps implements AutoCloseable {
     public PostgresWakeUps(DataSource dataSource, DataSource listening, ProcessId self, Duration patience) {
         this.listening = listening;
         this.database = new OwnConnections(dataSource, patience);
-        this.wakeUps = new SharedWakeUps(self, this::send);
+        this.wakeUps = SharedWakeUps.inBatches(self, this::send);
         this.mailbox = new PostgresMailbox(database);
         this.listener = new Thread(this::listen, "coordination-wake-ups");
         listener.setDaemon(true);
@@ -83,12 +84,13 @@ public final class PostgresWakeUps implements AutoCloseable {
         }
     }
 
-    private void send(String text) {
+    private void send(List<String> texts) {
         try {
-            String unused = database.run(jdbc -> {
-                jdbc.query("select pg_notify(?, ?)", row -> {}, CHANNEL, text);
-                return text;
-            });
+            Object unused = database.run(jdbc -> jdbc.queryForList(
+                    "select count(pg_notify(?, wake_up)) from unnest(cast(? as text[])) as wake_up",
+                    Long.class,
+                    CHANNEL,
+                    texts.toArray(String[]::new)));
         } catch (DataAccessException e) {
             log.debug("A wake-up is lost: a waiter learns of the free lock up to a second late", e);
         }
@@ -103,6 +105,7 @@ public final class PostgresWakeUps implements AutoCloseable {
                 if (!connection.isWrapperFor(PGConnection.class)) {
                     return;
                 }
+                NetworkTimeout.set(connection, LOOK_AFTER_MILLIS);
                 connection.setAutoCommit(true);
                 statement.execute("listen " + PostgresMailbox.channel(mailbox.address()));
                 statement.execute("listen " + CHANNEL);

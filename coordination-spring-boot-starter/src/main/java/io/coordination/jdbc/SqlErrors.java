@@ -20,7 +20,26 @@ final class SqlErrors {
     /** MariaDB and MySQL: on the database, the table, a column. H2. */
     private static final Set<Integer> NO_RIGHT = Set.of(1044, 1142, 1143, 90096);
 
+    private static final String TOO_MANY_CONNECTIONS_IN_POSTGRES = "53300";
+
+    /** MariaDB and MySQL: of the server, and of one user by two settings. */
+    private static final Set<Integer> TOO_MANY_CONNECTIONS = Set.of(1040, 1203, 1226);
+
     private SqlErrors() {}
+
+    /** Whether the database is up, and refuses the credentials or one more connection. */
+    static boolean isRefusedLogin(Exception failure) {
+        return state(failure).startsWith("28")
+                || state(failure).equals(TOO_MANY_CONNECTIONS_IN_POSTGRES)
+                || TOO_MANY_CONNECTIONS.contains(code(failure));
+    }
+
+    /** Whether the cause is a row or its values, so that the connection is sound. */
+    static boolean isOfOneRow(Exception failure) {
+        return isBusy(failure)
+                || state(failure).startsWith("22")
+                || state(failure).startsWith("23");
+    }
 
     /** Deadlocks, serialization failures, and two that insert the same row. */
     static boolean isWorthAnotherAttempt(Exception failure) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.jdbc.core.ResultSetExtractor;
 import org.springframework.jdbc.support.rowset.ResultSetWrappingSqlRowSetMetaData;
@@ -20,14 +21,10 @@ import org.springframework.jdbc.support.rowset.ResultSetWrappingSqlRowSetMetaDat
  * @param application owner of the rows; empty if all applications share them. Tables of the first release have no column for it, and one that is added later would hide their rows
  * @param charset that of the columns that only people read, or a smaller one
  */
-record TableFormat(Database database, String application, Charset charset) {
+record TableFormat(Dialect dialect, String application, Charset charset) {
 
     private static final String PART = "[A-Za-z_][A-Za-z0-9_]{0,62}";
     private static final Pattern NAME = Pattern.compile("(?:" + PART + "\\.)?" + PART);
-
-    private static final String CHARACTER_SET_IN_MARIADB =
-            "select min(character_set_name) from information_schema.columns"
-                    + " where table_schema = coalesce(nullif(?, ''), database()) and table_name = ? and character_set_name is not null";
 
     /** The name becomes part of statements, so it must be a plain identifier. */
     static void requireName(String table, String kind) {
@@ -39,9 +36,9 @@ record TableFormat(Database database, String application, Charset charset) {
     }
 
     static TableFormat of(JdbcOperations jdbc, String table, String application) {
-        Database database = Database.of(jdbc);
+        Dialect dialect = Dialect.of(jdbc);
         boolean isShared = application.isEmpty() || !hasApplication(jdbc, table);
-        return new TableFormat(database, isShared ? "" : application, charset(jdbc, database, table));
+        return new TableFormat(dialect, isShared ? "" : application, charset(dialect.characterSet(jdbc, table)));
     }
 
     private static boolean hasApplication(JdbcOperations jdbc, String table) {
@@ -51,15 +48,7 @@ record TableFormat(Database database, String application, Charset charset) {
         return Objects.requireNonNull(jdbc.query("select * from " + table + " where id = ''", find));
     }
 
-    private static Charset charset(JdbcOperations jdbc, Database database, String table) {
-        String name = "UTF8";
-        if (database.isPostgres()) {
-            name = jdbc.queryForObject("select current_setting('server_encoding')", String.class);
-        } else if (database.isMariaDbOrMySql()) {
-            int dot = table.indexOf('.');
-            String schema = table.substring(0, Math.max(0, dot));
-            name = jdbc.queryForObject(CHARACTER_SET_IN_MARIADB, String.class, schema, table.substring(dot + 1));
-        }
+    private static Charset charset(@Nullable String name) {
         return switch (String.valueOf(name)) {
             case "utf8mb4", "UTF8" -> StandardCharsets.UTF_8;
             case "latin1", "LATIN1" -> StandardCharsets.ISO_8859_1;

@@ -61,15 +61,15 @@ public final class TableMailbox implements Mailbox {
                                     ", ",
                                     Collections.nCopies(
                                             some.size(),
-                                            "(?, ?, ?, ?, " + Database.of(jdbc).now() + ")")),
+                                            "(?, ?, ?, ?, " + Dialect.of(jdbc).now() + ")")),
                     values.toArray()));
         }
         if (System.nanoTime() - sweepAt >= 0) {
             sweepAt = System.nanoTime() + KEPT.toNanos();
             int unused = run(jdbc -> jdbc.update(
                     "delete from " + table + " where sent_at < "
-                            + Database.of(jdbc).now() + " - ?",
-                    LeaseSql.micros(KEPT)));
+                            + Dialect.of(jdbc).now() + " - ?",
+                    Sql.micros(KEPT)));
         }
     }
 

@@ -1,10 +1,7 @@
 package io.coordination.redis;
 
-import java.util.Properties;
-import org.jspecify.annotations.Nullable;
+import java.util.Comparator;
 import org.springframework.dao.DataAccessException;
-import org.springframework.data.redis.core.RedisCallback;
-import org.springframework.data.redis.core.StringRedisTemplate;
 
 /**
  * Which keys Redis removes when its memory is full.
@@ -16,15 +13,22 @@ record Eviction(String policy, long keys) {
 
     private static final String NONE = "noeviction";
 
-    /** Says that nothing is removed if the user has no right to ask. */
-    static Eviction of(StringRedisTemplate redis) {
+    /** The worst of all servers. Says that nothing is removed if the user has no right to ask. */
+    static Eviction of(RedisDriver redis) {
         try {
-            Properties memory = info(redis, "memory");
-            if (memory.getProperty("maxmemory", "0").equals("0")) {
-                return new Eviction(NONE, 0);
-            }
-            String keys = info(redis, "stats").getProperty("evicted_keys", "0");
-            return new Eviction(memory.getProperty("maxmemory_policy", NONE), Long.parseLong(keys));
+            String policy = redis.info("memory").stream()
+                    .filter(server -> !server.getProperty("maxmemory", "0").equals("0"))
+                    .map(server -> server.getProperty("maxmemory_policy", NONE))
+                    .filter(each -> !each.equals(NONE))
+                    // The policies allkeys-* remove more than volatile-*
+                    .min(Comparator.naturalOrder())
+                    .orElse(NONE);
+            long keys = policy.equals(NONE)
+                    ? 0
+                    : redis.info("stats").stream()
+                            .mapToLong(server -> Long.parseLong(server.getProperty("evicted_keys", "0")))
+                            .sum();
+            return new Eviction(policy, keys);
         } catch (DataAccessException notAllowed) {
             return new Eviction(NONE, 0);
         }
@@ -38,12 +42,5 @@ record Eviction(String policy, long keys) {
     /** Whether a state that is missing may have been there. */
     boolean mayHaveRemovedStates() {
         return policy.startsWith("allkeys") && keys > 0;
-    }
-
-    private static Properties info(StringRedisTemplate redis, String section) {
-        @Nullable
-        Properties found = redis.execute((RedisCallback<Properties>)
-                connection -> connection.serverCommands().info(section));
-        return found == null ? new Properties() : found;
     }
 }

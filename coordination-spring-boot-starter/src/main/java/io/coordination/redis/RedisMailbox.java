@@ -10,7 +10,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
-import org.springframework.data.redis.core.StringRedisTemplate;
 
 /** Carries packets in channels of Redis, one for each process. It listens while the application runs. */
 public final class RedisMailbox implements Mailbox, SmartLifecycle {
@@ -18,16 +17,14 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
     private static final Script SEND = Script.read("send");
 
     private final String address = new SecureNonces().hex();
-    private final RedisConnectionFactory connections;
-    private final StringRedisTemplate redis;
+    private final RedisDriver redis;
     private final String prefix;
     private volatile Consumer<String> receiver = text -> {};
     private volatile @Nullable RedisSubscription subscription;
 
     /** The prefix is that of the store. */
     public RedisMailbox(RedisConnectionFactory connections, String prefix) {
-        this.connections = connections;
-        this.redis = new StringRedisTemplate(new OwnConnections(connections));
+        this.redis = DedicatedRedisConnections.of(connections).calls();
         this.prefix = prefix + ":mailbox:";
     }
 
@@ -55,13 +52,13 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
                 List.of(prefix + address),
                 packets.stream()
                         .flatMap(packet -> Stream.of(prefix + packet.to(), packet.text()))
-                        .toArray());
+                        .toArray(String[]::new));
     }
 
     @Override
     public void start() {
         subscription = new RedisSubscription(
-                        connections,
+                        redis,
                         prefix + address,
                         text -> receiver.accept(text),
                         failure -> log.info("Redis carries no messages at the moment; direct links do: {}", failure))

@@ -7,19 +7,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
-import org.springframework.data.redis.core.StringRedisTemplate;
 
 /** Registers processes in one hash of Redis, which expires with its last entry. */
 public final class RedisRegistry implements Registry {
     private static final Script REGISTER = Script.read("register");
+    private static final Script UNREGISTER = Script.read("unregister");
     private static final Script INSTANCES = Script.read("instances");
 
-    private final StringRedisTemplate redis;
+    private final RedisDriver redis;
     private final String key;
 
     /** Processes find each other if their prefix and their cluster are the same. */
     public RedisRegistry(RedisConnectionFactory connections, String prefix, String cluster) {
-        this.redis = new StringRedisTemplate(new OwnConnections(connections));
+        this.redis = DedicatedRedisConnections.of(connections).calls();
         this.key = prefix + ":instances:" + cluster;
     }
 
@@ -31,7 +31,7 @@ public final class RedisRegistry implements Registry {
 
     @Override
     public void remove(String id) {
-        Object unused = redis.opsForHash().delete(key, id);
+        Object unused = UNREGISTER.run(redis, List.of(key), id);
     }
 
     @Override

@@ -8,7 +8,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
-import org.springframework.data.redis.core.StringRedisTemplate;
 
 /**
  * Keeps shared states in one Redis, each write as one script. A write that Redis has not copied or stored when it fails is lost; see {@link RedisLeaseStore}. States do not expire:
@@ -21,12 +20,12 @@ public final class RedisStateStore implements SharedStateStore {
     private static final Script LOAD = Script.read("load-state");
     private static final Script REPLACE = Script.read("replace-state");
 
-    private final StringRedisTemplate redis;
+    private final RedisDriver redis;
     private final String prefix;
 
     /** Puts a prefix before all keys: instances with the same one share their states. */
     public RedisStateStore(RedisConnectionFactory connections, String prefix) {
-        this.redis = new StringRedisTemplate(new OwnConnections(connections));
+        this.redis = DedicatedRedisConnections.of(connections).calls();
         this.prefix = prefix;
     }
 
@@ -79,7 +78,7 @@ public final class RedisStateStore implements SharedStateStore {
         }
     }
 
-    private List<?> run(Script script, String machine, String key, Object... arguments) {
+    private List<?> run(Script script, String machine, String key, String... arguments) {
         String thing = prefix + ":state:" + machine.length() + ":" + machine + ":" + key;
         return script.run(redis, List.of(thing), arguments);
     }

@@ -12,7 +12,7 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /**
- * The wake-ups that Redis publishes when a lock is released or wanted. One connection listens. It is replaced when it breaks, and when a paused context goes on. Losing a
+ * The wake-ups that Redis publishes when a lock is released or wanted. One connection listens. It is replaced when it breaks or goes silent, and when a paused context goes on. Losing a
  * message only delays waiters.
  */
 public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseable {
@@ -20,7 +20,7 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
     private final SharedWakeUps wakeUps;
-    private final RedisConnectionFactory connections;
+    private final RedisDriver redis;
     private final String channel;
     private volatile @Nullable RedisSubscription listening;
 
@@ -32,7 +32,7 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
      */
     public RedisWakeUps(RedisConnectionFactory connections, String prefix, ProcessId self) {
         this.wakeUps = new SharedWakeUps(self, text -> {});
-        this.connections = connections;
+        this.redis = DedicatedRedisConnections.of(connections).calls();
         this.channel = RedisLeaseStore.wakeUps(prefix);
         start();
     }
@@ -51,7 +51,7 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
     public void start() {
         if (listening == null) {
             listening = new RedisSubscription(
-                            connections,
+                            redis,
                             channel,
                             wakeUps::received,
                             failure -> log.warn(

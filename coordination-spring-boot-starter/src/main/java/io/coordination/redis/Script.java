@@ -4,25 +4,32 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.core.io.ClassPathResource;
-import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.core.script.RedisScript;
 
 /** One of our Lua scripts, which Redis runs as one step. */
 @SuppressWarnings("rawtypes")
 record Script(RedisScript<List> text) {
 
-    static Script read(String name) {
+    /** Joins these files. */
+    static Script read(String... names) {
+        return new Script(RedisScript.of(Stream.of(names).map(Script::file).collect(Collectors.joining()), List.class));
+    }
+
+    private static String file(String name) {
         ClassPathResource file = new ClassPathResource("io/coordination/redis/" + name + ".lua");
         try {
-            return new Script(RedisScript.of(file.getContentAsString(StandardCharsets.UTF_8), List.class));
+            return file.getContentAsString(StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException("The script " + file + " could not be read.", e);
         }
     }
 
-    List<?> run(StringRedisTemplate redis, List<String> keys, Object... arguments) {
-        return Objects.requireNonNull(redis.execute(text, keys, arguments), "a script always has an answer");
+    /** Blocks until Redis has answered. */
+    List<?> run(RedisDriver redis, List<String> keys, String... arguments) {
+        return RedisDriver.await(redis.run(this, List.of(new RedisDriver.Invocation(keys, List.of(arguments))))
+                .get(0));
     }
 }

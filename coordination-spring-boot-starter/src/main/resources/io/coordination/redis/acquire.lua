@@ -1,45 +1,53 @@
--- The rules are those of io.coordination.jdbc.LeaseSql. KEYS: lock. ARGV: ticket, its microseconds, thread, microseconds of the lease, channel of
--- wake-ups, end of their text. Returns whether it is granted; then token base and whether others may wait; else microseconds until it is worth asking
--- again, and of the holder process, thread and token base.
-local ticket, micros, thread, lease = ARGV[1], tonumber(ARGV[2]), ARGV[3], tonumber(ARGV[4])
-local time = redis.call('TIME')
-local now = time[1] * 1000000 + time[2]
-local row = redis.call('HMGET', KEYS[1], 'owner', 'thread', 'base', 'until', 'next', 'next-ticket', 'others')
-local owner, base, ends = row[1] or '', tonumber(row[3] or 0), tonumber(row[4] or 0)
-local next, nextTicket, others = row[5] or '', tonumber(row[6] or 0), tonumber(row[7] or 0)
+-- The rules are those of io.coordination.jdbc.TakeRules. For each lock: ticket, thread, microseconds of the lease, end of the text of a wake-up.
+-- Answers the token base if it is granted, negated if others wait. Otherwise it answers the microseconds until it is worth asking again, and of the
+-- holder the process, thread and token base. The field 'others' is 0 if no further ticket waits, 2 if all are in the queue, and 1 if a release
+-- before 0.3 has added one that is not.
+local nowText, lastLease, endsText, keepText = text(now)
 
-local mine = owner == ticket
-if row[1] == '' and ends <= now and nextTicket == 0 then
-  -- The usual case: released, and no ticket waits. The rules below come to the same, and write more.
-  base = math.max(base + 1, now)
-  redis.call('HSET', KEYS[1], 'owner', ticket, 'thread', thread, 'base', string.format('%.0f', base), 'until', string.format('%.0f', now + lease))
-  redis.call('PEXPIRE', KEYS[1], string.format('%.0f', lease / 1000 + 86400000))
-  return {1, base, others}
+local function contend(lock, ticket, thread, lease, wakeUp)
+  local row = redis.call('HMGET', lock, 'owner', 'thread', 'base', 'until', 'next', 'others', 'queue')
+  local owner, base, ends, next, others = row[1] or '', tonumber(row[3] or 0), tonumber(row[4] or 0), row[5] or '', row[6] or '0'
+  local queue = without(row[7] or '', ticket)
+  local mine, isBehindNext = owner == ticket, next ~= '' and micros(next) < micros(ticket)
+  if mine or ends <= now and (not isBehindNext or ends + 250000 <= now) then
+    local othersWait = others ~= '0'
+    if not mine then base = math.max(base + 1, now) end
+    if not mine and isBehindNext then
+      -- The next one has missed its reservation, and more may be dead. The living ones join again.
+      if othersWait then wake('', wakeUp) end
+      next, others, queue = '', '0', ''
+    elseif next == ticket then
+      next = ''
+    end
+    if others == '2' and queue == '' then others = '0' end
+    ends = math.max(ends, now + lease)
+    redis.call('HSET', lock, 'owner', ticket, 'thread', thread, 'base', text(base), 'until', text(ends))
+    store(lock, next, others, queue)
+    redis.call('PEXPIRE', lock, millisToKeep(ends))
+    return (othersWait or next ~= '') and -base or base
+  end
+  if next == '' and others == '0' then
+    next = ticket
+  elseif next ~= ticket then
+    queue = queue .. ticket .. '\n'
+    if others == '0' then others = '2' end
+  end
+  store(lock, next, others, queue)
+  if ends <= now then return {ends + 250000 - now} end
+  if next == ticket then wake(process(owner), wakeUp) end
+  return {ends - now, process(owner), row[2] or '', base}
 end
-local free = ends <= now and (nextTicket == 0 or nextTicket >= micros or ends + 250000 <= now)
-local granted = mine or free
-if granted then
-  if not mine then base = math.max(base + 1, now) end
-  if next == ticket or (not mine and nextTicket < micros) then next, nextTicket = '', 0 end
-  owner, ends = ticket, math.max(ends, now + lease)
-else
-  thread = row[2] or ''
-  if nextTicket ~= 0 and next ~= ticket then others = 1 end
-  if nextTicket == 0 or nextTicket > micros then next, nextTicket = ticket, micros end
-end
-redis.call('HSET', KEYS[1], 'owner', owner, 'thread', thread, 'base', string.format('%.0f', base), 'until', string.format('%.0f', ends),
-  'next', next, 'next-ticket', string.format('%.0f', nextTicket), 'others', others)
--- Kept for a day after its end, so that tokens go on from it
-redis.call('PEXPIRE', KEYS[1], string.format('%.0f', math.max(0, ends - now) / 1000 + 86400000))
 
-if granted then
-  local wait = others
-  if nextTicket ~= 0 then wait = 1 end
-  return {1, string.format('%.0f', base), wait}
-end
-if ends <= now then
-  return {0, string.format('%.0f', ends + 250000 - now), ''}
-end
-local process = string.match(owner, '^(.*)@') or ''
-if next == ticket then redis.pcall('PUBLISH', ARGV[5], process .. ARGV[6]) end
-return {0, string.format('%.0f', ends - now), process, thread, string.format('%.0f', base)}
+return each(4, function(lock, ticket, thread, lease, wakeUp)
+  local row = redis.call('HMGET', lock, 'owner', 'base', 'until', 'next-ticket', 'others')
+  if row[1] and (row[1] ~= '' or row[4] ~= '0' or row[5] ~= '0' or tonumber(row[3]) > now) then
+    return contend(lock, ticket, thread, tonumber(lease), wakeUp)
+  end
+  -- The usual case: new or released, and no ticket waits. The rules above come to the same, and write more.
+  if lease ~= lastLease then lastLease, endsText, keepText = lease, text(now + lease), millisToKeep(now + lease) end
+  local base = math.max((row[2] or 0) + 1, now)
+  redis.call('HSET', lock, 'owner', ticket, 'thread', thread, 'base', base == now and nowText or text(base), 'until', endsText,
+    'next', '', 'next-ticket', '0', 'others', '0')
+  redis.call('PEXPIRE', lock, keepText)
+  return base
+end)

@@ -1,10 +1,37 @@
--- KEYS: lock. ARGV: ticket, channel of wake-ups, text of one.
-local row = redis.call('HMGET', KEYS[1], 'owner', 'next', 'next-ticket', 'others')
-if row[1] == ARGV[1] then
-  local time = redis.call('TIME')
-  redis.call('HSET', KEYS[1], 'owner', '', 'until', string.format('%.0f', time[1] * 1000000 + time[2]), 'others', '0')
-  if row[3] ~= '0' or row[4] ~= '0' then redis.pcall('PUBLISH', ARGV[2], ARGV[3]) end
-elseif row[2] == ARGV[1] then
-  redis.call('HSET', KEYS[1], 'next', '', 'next-ticket', 0)
+-- The rules are those of io.coordination.jdbc.HandOver. For each lock: ticket, end of the text of a wake-up. Answers 1.
+local nowText = text(now)
+
+local function handOver(lock, ticket, wakeUp)
+  local row = redis.call('HMGET', lock, 'owner', 'until', 'next', 'others', 'queue')
+  local next, others, queue = row[3] or '', row[4] or '0', without(row[5] or '', ticket)
+  local isByHolder = row[1] == ticket
+  local passesOn = isByHolder or next == ticket and tonumber(row[2]) <= now
+  if next == ticket then next = '' end
+  if isByHolder then redis.call('HSET', lock, 'owner', '') end
+  if passesOn then
+    -- The reservation for the next one begins
+    redis.call('HSET', lock, 'until', nowText)
+    if others ~= '0' then
+      if next ~= '' then queue = next .. '\n' .. without(queue, next) end
+      next = ''
+      for waiter in string.gmatch(queue, '[^\n]+') do
+        if next == '' or micros(waiter) < micros(next) then next = waiter end
+      end
+      queue = without(queue, next)
+    end
+    -- Without others at most one instance waits, so no other is woken
+    if next ~= '' or others == '1' then wake(others == '2' and process(next) or '', wakeUp) end
+    if others == '1' then others = '2' end
+  end
+  store(lock, next, others == '2' and queue == '' and '0' or others, queue)
 end
-return {1}
+
+return each(2, function(lock, ticket, wakeUp)
+  local row = redis.call('HMGET', lock, 'owner', 'next-ticket', 'others')
+  if row[1] and (row[2] ~= '0' or row[3] ~= '0') then
+    handOver(lock, ticket, wakeUp)
+  elseif row[1] == ticket then
+    redis.call('HSET', lock, 'owner', '', 'until', nowText)
+  end
+  return 1
+end)

@@ -140,7 +140,7 @@ class JdbcLeaseStoreTests {
     }
 
     private long now(Connection connection) throws SQLException {
-        String now = new Database(connection.getMetaData().getDatabaseProductName()).now();
+        String now = Dialect.of(connection).now();
         try (PreparedStatement select = connection.prepareStatement("select " + now);
                 ResultSet row = select.executeQuery()) {
             row.next();

@@ -38,7 +38,7 @@ final class StoppedClock {
 
     /** Connections on which statements use another expression for the present time. */
     private static DataSource withTime(DataSource pool, String now) {
-        String usual = Database.of(new JdbcTemplate(pool)).now();
+        String usual = Dialect.of(new JdbcTemplate(pool)).now();
         return new DelegatingDataSource(pool) {
 
             @Override

@@ -5,7 +5,6 @@ import io.coordination.lock.LeaseStore;
 import io.coordination.lock.LocalLeaseStore;
 import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.LockObserver;
-import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.lock.WakeUps;
 import io.coordination.peer.PeerLeaseStore;
 import io.coordination.spring.actuate.CoordinationNode;
@@ -73,24 +72,17 @@ public final class CoordinationAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     CoordinationNode coordinationNode(
-            CoordinationProperties properties,
-            ObjectProvider<LeaseStore> stores,
-            OwnProcess own,
-            Environment environment) {
+            ObjectProvider<LeaseStore> stores, ObjectProvider<StoreDescription> descriptions, OwnProcess own) {
         String id = own.nodeId();
         LeaseStore store = theOnly(stores);
         if (store instanceof LocalLeaseStore) {
             return new CoordinationNode(id, "local", "this JVM");
         } else if (store instanceof PeerLeaseStore) {
             return new CoordinationNode(id, "peers", "cluster " + own.cluster());
-        } else if (store instanceof ThreadedLeaseStore && properties.effectiveStore() == Store.JDBC) {
-            return new CoordinationNode(id, "jdbc", "table " + properties.jdbc().lockTable());
-        } else if (store instanceof ThreadedLeaseStore && properties.effectiveStore() == Store.REDIS) {
-            return new CoordinationNode(
-                    id, "redis", "keys " + properties.redis().effectivePrefix(environment) + ":*");
         }
-        return new CoordinationNode(
-                id, store == null ? "custom" : store.getClass().getSimpleName(), "custom");
+        StoreDescription wired = descriptions.getIfAvailable(() ->
+                new StoreDescription(store == null ? "custom" : store.getClass().getSimpleName(), "custom"));
+        return new CoordinationNode(id, wired.name(), wired.scope());
     }
 
     @Bean

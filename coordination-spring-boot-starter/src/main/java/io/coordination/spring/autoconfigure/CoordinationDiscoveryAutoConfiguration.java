@@ -5,12 +5,6 @@ import io.coordination.channel.PeerChannel;
 import io.coordination.discovery.Discovery;
 import io.coordination.discovery.Mailbox;
 import io.coordination.discovery.Registry;
-import io.coordination.jdbc.JdbcRegistry;
-import io.coordination.jdbc.LockTable;
-import io.coordination.jdbc.MailboxTable;
-import io.coordination.jdbc.TableMailbox;
-import io.coordination.redis.RedisMailbox;
-import io.coordination.redis.RedisRegistry;
 import io.coordination.runtime.Workers;
 import io.coordination.spring.actuate.PeerStatus;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Peers;
@@ -27,8 +21,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.DependsOn;
 
 /** Links between instances that are not listed, and find each other in the database or the Redis of their locks. */
 @AutoConfiguration(
@@ -95,41 +87,5 @@ public final class CoordinationDiscoveryAutoConfiguration {
     @Bean
     PeerStatus coordinationPeerStatus(OwnProcess own, Discovery discovery) {
         return new PeerStatus(own.nodeId(), own.cluster(), discovery);
-    }
-
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnProperty(name = "coordination.store", havingValue = "jdbc")
-    static class InDatabase {
-        @Bean
-        @DependsOn("coordinationJdbcLeaseStore")
-        JdbcRegistry coordinationRegistry(DataSources databases, OwnProcess own) {
-            LockTable table = new LockTable(databases.jdbc.lockTable(), databases.application);
-            return new JdbcRegistry(databases.named(), table, own.cluster(), DataSources.PATIENCE);
-        }
-
-        @Bean
-        @DependsOn("coordinationJdbcLeaseStore")
-        Mailbox coordinationMailbox(DataSources databases, JdbcWakeUps wakeUps) {
-            if (wakeUps.postgres() != null) {
-                return wakeUps.postgres().mailbox();
-            }
-            MailboxTable table = new MailboxTable(databases.jdbc.mailboxTable());
-            return new TableMailbox(databases.ofMailbox(), table, DataSources.PATIENCE);
-        }
-    }
-
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnProperty(name = "coordination.store", havingValue = "redis")
-    static class InRedis {
-
-        @Bean
-        RedisRegistry coordinationRegistry(RedisConnections redis, OwnProcess own) {
-            return new RedisRegistry(redis.factory(), redis.prefix, own.cluster());
-        }
-
-        @Bean
-        RedisMailbox coordinationMailbox(RedisConnections redis) {
-            return new RedisMailbox(redis.factory(), redis.prefix);
-        }
     }
 }

@@ -1,6 +1,8 @@
 package io.coordination.spring.autoconfigure;
 
+import io.coordination.jdbc.JdbcLeaseStore;
 import io.coordination.jdbc.JdbcStateStore;
+import io.coordination.jdbc.LockTable;
 import io.coordination.jdbc.StateTable;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Jdbc;
 import io.coordination.spring.autoconfigure.TableInitializer.Table;
@@ -17,6 +19,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.boot.jdbc.DataSourceBuilder;
 import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.core.env.Environment;
 import org.springframework.dao.DataAccessException;
@@ -44,6 +47,7 @@ final class DataSources {
     final String application;
 
     private final ListableBeanFactory beans;
+    private volatile boolean keepsLocks;
 
     DataSources(CoordinationProperties properties, Environment environment, ListableBeanFactory beans) {
         this.jdbc = properties.jdbc();
@@ -55,6 +59,51 @@ final class DataSources {
     /** The one that the property names, or the only one. */
     DataSource named() {
         return NamedBean.of(DataSource.class, PROPERTY, jdbc.dataSource(), beans);
+    }
+
+    /** Whether the named one is there beside the application's own. */
+    boolean isSetAsideForLocks() {
+        return own() != null;
+    }
+
+    LockTable lockTable() {
+        return new LockTable(jdbc.lockTable(), application);
+    }
+
+    /** Creates a table. If the database cannot keep the locks of this application, it refuses before that. */
+    TableInitializer initializer(Table table, DataSource dataSource) {
+        return new TableInitializer(table, jdbc, dataSource, () -> {
+            if (beans.containsBeanDefinition("coordinationJdbcLeaseStore")) {
+                requireLocks();
+            }
+        });
+    }
+
+    private void requireLocks() {
+        if (keepsLocks) {
+            return;
+        }
+        try (Connection connection = named().getConnection()) {
+            JdbcLeaseStore.checkDatabase(connection);
+            keepsLocks = true;
+        } catch (IllegalStateException unsupported) {
+            throw new InvalidConfigurationPropertyValueException(
+                    "coordination.store", "jdbc", String.valueOf(unsupported.getMessage()));
+        } catch (SQLException silent) {
+            throw new CannotGetJdbcConnectionException("The database of the locks does not answer", silent);
+        }
+    }
+
+    /** {@return the address and the driver of a pool; null if they are unknown} */
+    static @Nullable SimpleDriverDataSource settings(DataSource pool) {
+        try {
+            SimpleDriverDataSource direct = DataSourceBuilder.derivedFrom(pool)
+                    .type(SimpleDriverDataSource.class)
+                    .build();
+            return direct.getUrl() == null ? null : direct;
+        } catch (RuntimeException notTold) {
+            return null;
+        }
     }
 
     /** The one in which the transactions of the application begin. */
@@ -107,10 +156,9 @@ final class DataSources {
         return new JdbcStateStore(dataSource, new StateTable(jdbc.stateTable(), application));
     }
 
-    /** The named one. The table is created where it is missing. */
-    DataSource ofMailbox() {
+    /** Creates the table in the named one, if it is missing. */
+    void createMailbox() {
         create(Table.MAILBOX, named());
-        return named();
     }
 
     /** The application's own, if that is another one than the named one. */
@@ -121,13 +169,15 @@ final class DataSources {
 
     /** The application may be allowed to create tables in the named database only, and may need none here. */
     private void create(Table table, DataSource own) {
-        TableInitializer initializer = new TableInitializer(table, jdbc, own);
+        TableInitializer initializer = initializer(table, own);
         if (beans instanceof DefaultSingletonBeanRegistry registry) {
             // It is no bean, and may wait for the database until the application ends
             registry.registerDisposableBean("own " + table.name(jdbc), initializer);
         }
         try {
             boolean unused = initializer.initializeDatabase();
+        } catch (InvalidConfigurationPropertyValueException unsupported) {
+            throw unsupported;
         } catch (RuntimeException e) {
             if (table == Table.MAILBOX) {
                 log.debug("The table of the mailbox could not be created. The mailbox warns when it is needed.", e);
@@ -172,7 +222,7 @@ final class DataSources {
      */
     boolean mayBePostgres() {
         DataSource dataSource = named();
-        SimpleDriverDataSource settings = UnpooledConnections.settings(dataSource);
+        SimpleDriverDataSource settings = settings(dataSource);
         DatabaseDriver driver =
                 settings == null ? DatabaseDriver.UNKNOWN : DatabaseDriver.fromJdbcUrl(settings.getUrl());
         if (driver != DatabaseDriver.UNKNOWN) {

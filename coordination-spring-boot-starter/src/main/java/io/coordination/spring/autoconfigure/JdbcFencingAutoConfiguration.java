@@ -57,7 +57,7 @@ public final class JdbcFencingAutoConfiguration {
     @Conditional(OneDataSource.class)
     @ConditionalOnMissingBean(name = "coordinationFenceTableInitializer")
     TableInitializer coordinationFenceTableInitializer(DataSources databases) {
-        return new TableInitializer(Table.FENCE, databases.jdbc, databases.named());
+        return databases.initializer(Table.FENCE, databases.named());
     }
 
     @Bean

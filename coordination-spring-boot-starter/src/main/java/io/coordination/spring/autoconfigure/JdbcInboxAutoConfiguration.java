@@ -38,7 +38,7 @@ public final class JdbcInboxAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "coordinationInboxTableInitializer")
     TableInitializer coordinationInboxTableInitializer(DataSources databases) {
-        return new TableInitializer(Table.INBOX, databases.jdbc, databases.named());
+        return databases.initializer(Table.INBOX, databases.named());
     }
 
     @Bean

@@ -2,8 +2,13 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.channel.Channel;
 import io.coordination.discovery.Discovery;
+import io.coordination.discovery.Mailbox;
 import io.coordination.jdbc.JdbcLeaseStore;
+import io.coordination.jdbc.JdbcRegistry;
 import io.coordination.jdbc.LockTable;
+import io.coordination.jdbc.MailboxTable;
+import io.coordination.jdbc.PostgresWakeUps;
+import io.coordination.jdbc.TableMailbox;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LeaseStore;
 import io.coordination.lock.PolledLeaseStore;
@@ -25,11 +30,13 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Locks in a database, with {@code coordination.store=jdbc}. */
+/** Locks and the registration of copies in a database, with {@code coordination.store=jdbc}. */
 @AutoConfiguration(
         before = CoordinationAutoConfiguration.class,
         after = CoordinationPeersAutoConfiguration.class,
@@ -46,30 +53,50 @@ public final class JdbcLocksAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "coordinationLockTableInitializer")
     TableInitializer coordinationLockTableInitializer(DataSources databases) {
-        return new TableInitializer(Table.LOCK, databases.jdbc, databases.named());
+        return databases.initializer(Table.LOCK, databases.named());
+    }
+
+    @Bean
+    StoreDescription coordinationStoreDescription(DataSources databases) {
+        return new StoreDescription("jdbc", "table " + databases.jdbc.lockTable());
+    }
+
+    @Bean(destroyMethod = "close")
+    @DependsOnDatabaseInitialization
+    LockConnections coordinationLockConnections(DataSources databases) {
+        return LockConnections.of(databases);
     }
 
     @Bean(destroyMethod = "close")
     JdbcWakeUps coordinationJdbcWakeUps(
-            DataSources databases, ListableBeanFactory beans, OwnProcess own, ObjectProvider<Channel> channel) {
+            DataSources databases,
+            LockConnections connections,
+            ListableBeanFactory beans,
+            OwnProcess own,
+            ObjectProvider<Channel> channel) {
         // Discovered links are not enough: instances that share the locks need not be among them
         Channel links =
                 beans.getBeanNamesForType(Discovery.class, false, false).length > 0 ? null : channel.getIfAvailable();
-        return JdbcWakeUps.of(links, databases, own.id());
+        return JdbcWakeUps.of(links, databases, connections, own.id());
     }
 
     @Bean
     @DependsOnDatabaseInitialization
     JdbcLeaseStore coordinationJdbcLeaseStore(
             DataSources databases,
+            LockConnections connections,
             JdbcWakeUps wakeUps,
             @Qualifier("coordinationLockTableInitializer") ObjectProvider<TableInitializer> initializer) {
-        DataSource dataSource = databases.named();
-        LockTable table = new LockTable(databases.jdbc.lockTable(), databases.application);
-        JdbcLeaseStore store = new JdbcLeaseStore(dataSource, table, DataSources.PATIENCE, wakeUps.shared());
+        LockTable table = databases.lockTable();
+        JdbcLeaseStore store =
+                new JdbcLeaseStore(connections.statements(), table, DataSources.PATIENCE, wakeUps.shared());
         boolean isLate = initializer.stream().anyMatch(TableInitializer::isLate);
         try {
             store.check();
+            String warning = store.warning();
+            if (warning != null) {
+                log.warn(warning);
+            }
         } catch (IllegalStateException missing) {
             if (isLate) {
                 log.warn("No lock is granted yet: {}", missing.getMessage());
@@ -77,10 +104,9 @@ public final class JdbcLocksAutoConfiguration {
                 throw new InvalidConfigurationPropertyValueException(
                         "coordination.jdbc.lock-table", table.name(), String.valueOf(missing.getMessage()));
             }
-        } catch (SQLException unavailable) {
+        } catch (SQLException | DataAccessException unavailable) {
             log.warn("The database does not answer, and no lock is granted until it does: {}", unavailable.toString());
         }
-        HikariPools.warnOfOneConnection(dataSource);
         return store;
     }
 
@@ -100,5 +126,27 @@ public final class JdbcLocksAutoConfiguration {
     @Lazy(false)
     LockTableSweeper coordinationLockTableSweeper(JdbcLeaseStore store, OwnProcess own) {
         return new LockTableSweeper(store, own);
+    }
+
+    @Bean
+    @DependsOn("coordinationJdbcLeaseStore")
+    @ConditionalOnMissingBean(Channel.class)
+    @ConditionalOnProperty(name = "coordination.peers.enabled", matchIfMissing = true)
+    JdbcRegistry coordinationRegistry(DataSources databases, LockConnections connections, OwnProcess own) {
+        return new JdbcRegistry(connections.statements(), databases.lockTable(), own.cluster(), DataSources.PATIENCE);
+    }
+
+    @Bean
+    @DependsOn("coordinationJdbcLeaseStore")
+    @ConditionalOnMissingBean(Channel.class)
+    @ConditionalOnProperty(name = "coordination.peers.enabled", matchIfMissing = true)
+    Mailbox coordinationMailbox(DataSources databases, LockConnections connections, JdbcWakeUps wakeUps) {
+        PostgresWakeUps postgres = wakeUps.postgres();
+        if (postgres != null) {
+            return postgres.mailbox();
+        }
+        databases.createMailbox();
+        return new TableMailbox(
+                connections.statements(), new MailboxTable(databases.jdbc.mailboxTable()), DataSources.PATIENCE);
     }
 }

@@ -44,7 +44,7 @@ public final class JdbcOutboxAutoConfiguration {
 
     @Bean
     TableInitializer coordinationOutboxTableInitializer(DataSources databases) {
-        return new TableInitializer(Table.OUTBOX, databases.jdbc, databases.ofApplication());
+        return databases.initializer(Table.OUTBOX, databases.ofApplication());
     }
 
     @Bean

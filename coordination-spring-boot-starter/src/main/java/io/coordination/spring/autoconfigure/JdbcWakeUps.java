@@ -7,7 +7,6 @@ import io.coordination.lock.Resource;
 import io.coordination.lock.SharedWakeUps;
 import io.coordination.lock.WakeUps;
 import java.util.function.Consumer;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
@@ -19,16 +18,16 @@ import org.springframework.util.ClassUtils;
  */
 record JdbcWakeUps(SharedWakeUps shared, @Nullable PostgresWakeUps postgres) implements WakeUps, AutoCloseable {
 
-    static JdbcWakeUps of(@Nullable Channel channel, DataSources dataSources, ProcessId self) {
+    static JdbcWakeUps of(
+            @Nullable Channel channel, DataSources dataSources, LockConnections connections, ProcessId self) {
         // Asked in any case: it refuses a DataSource that gives no connection at the start
         boolean mayBePostgres = dataSources.mayBePostgres();
         if (channel != null) {
             return new JdbcWakeUps(SharedWakeUps.over(channel, self), null);
         }
         if (mayBePostgres && ClassUtils.isPresent("org.postgresql.PGConnection", JdbcWakeUps.class.getClassLoader())) {
-            DataSource dataSource = dataSources.named();
             PostgresWakeUps postgres =
-                    new PostgresWakeUps(dataSource, new UnpooledConnections(dataSource), self, DataSources.PATIENCE);
+                    new PostgresWakeUps(connections.statements(), connections.dedicated(), self, DataSources.PATIENCE);
             return new JdbcWakeUps(postgres.wakeUps(), postgres);
         }
         return new JdbcWakeUps(SharedWakeUps.partial(self), null);

@@ -1,14 +1,20 @@
 package io.coordination.spring.autoconfigure;
 
+import io.coordination.channel.Channel;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LeaseStore;
 import io.coordination.lock.PolledLeaseStore;
 import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.redis.RedisLeaseStore;
+import io.coordination.redis.RedisMailbox;
+import io.coordination.redis.RedisRegistry;
+import io.coordination.redis.RedisStateStore;
 import io.coordination.redis.RedisWakeUps;
+import io.coordination.state.SharedStateStore;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -16,11 +22,14 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
+import org.springframework.util.ClassUtils;
 
-/** Locks in Redis, with {@code coordination.store=redis}. */
+/** Locks, the registration of copies and shared states in Redis, with {@code coordination.store=redis}. */
 @AutoConfiguration(
         before = CoordinationAutoConfiguration.class,
         after = CoordinationPeersAutoConfiguration.class,
@@ -28,7 +37,6 @@ import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 @ConditionalOnProperty(name = "coordination.store", havingValue = "redis")
 @ConditionalOnClass(RedisConnectionFactory.class)
 @ConditionalOnBean(RedisConnectionFactory.class)
-@ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class})
 @Import({CommonConfiguration.class, RedisConnections.class})
 public final class RedisLocksAutoConfiguration {
 
@@ -37,40 +45,79 @@ public final class RedisLocksAutoConfiguration {
     /** How long Redis may take to answer. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-    @Bean(destroyMethod = "close")
-    RedisWakeUps coordinationRedisWakeUps(RedisConnections redis, OwnProcess own) {
-        return new RedisWakeUps(redis.factory(), redis.prefix, own.id());
+    @Bean
+    @ConditionalOnMissingBean(SharedStateStore.class)
+    SharedStateStore coordinationStateStore(
+            RedisConnections redis,
+            CoordinationProperties properties,
+            Environment environment,
+            ListableBeanFactory beans) {
+        // Not on the connections of the locks: any number of threads may change states
+        RedisStateStore store = new RedisStateStore(redis.factory(), redis.prefix);
+        return ClassUtils.isPresent(
+                        "org.springframework.jdbc.core.JdbcTemplate", getClass().getClassLoader())
+                ? new RedisOrJdbcStateStore(store, new DataSources(properties, environment, beans))
+                : store;
     }
 
-    @Bean(destroyMethod = "close")
-    RedisLeaseStore coordinationRedisLeaseStore(CoordinationProperties properties, RedisConnections redis) {
-        int waitReplicas = properties.redis().waitReplicas();
-        if (waitReplicas > 0 && redis.factory() instanceof JedisConnectionFactory) {
-            throw new InvalidConfigurationPropertyValueException(
-                    "coordination.redis.wait-replicas",
-                    waitReplicas,
-                    "Jedis does not wait for replicas. Use Lettuce, which Spring Boot does by default, or leave the property out.");
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class})
+    static class Locks {
+
+        @Bean
+        StoreDescription coordinationStoreDescription(RedisConnections redis) {
+            return new StoreDescription("redis", "keys " + redis.prefix + ":*");
         }
-        return new RedisLeaseStore(redis.factory(), redis.prefix, waitReplicas);
-    }
 
-    @Bean(destroyMethod = "close")
-    PolledLeaseStore coordinationPolledLeaseStore(RedisLeaseStore store, RedisWakeUps wakeUps, OwnProcess own) {
-        return new PolledLeaseStore(
-                store, store::free, wakeUps.wakeUps(), "coordination-free-locks", own.time(), own.scheduler());
-    }
-
-    @Bean(destroyMethod = "close")
-    ThreadedLeaseStore coordinationLeaseStore(PolledLeaseStore polled, OwnProcess own) {
-        ThreadedLeaseStore store =
-                new ThreadedLeaseStore(polled, "coordination-redis", PATIENCE, own.time(), own.scheduler());
-        String warning = store.warning();
-        Throwable problem = store.problem();
-        if (problem != null) {
-            log.warn("Redis does not answer, and no lock is granted until it does: {}", problem.toString());
-        } else if (warning != null) {
-            log.warn(warning);
+        @Bean(destroyMethod = "close")
+        RedisWakeUps coordinationRedisWakeUps(RedisConnections redis, OwnProcess own) {
+            return new RedisWakeUps(redis.dedicated(), redis.prefix, own.id());
         }
-        return store;
+
+        @Bean(destroyMethod = "close")
+        RedisLeaseStore coordinationRedisLeaseStore(CoordinationProperties properties, RedisConnections redis) {
+            int waitReplicas = properties.redis().waitReplicas();
+            if (waitReplicas > 0 && redis.factory() instanceof JedisConnectionFactory) {
+                throw new InvalidConfigurationPropertyValueException(
+                        "coordination.redis.wait-replicas",
+                        waitReplicas,
+                        "Jedis does not wait for replicas. Use Lettuce, which Spring Boot does by default, or leave the property out.");
+            }
+            return new RedisLeaseStore(redis.dedicated(), redis.prefix, waitReplicas);
+        }
+
+        @Bean(destroyMethod = "close")
+        PolledLeaseStore coordinationPolledLeaseStore(RedisLeaseStore store, RedisWakeUps wakeUps, OwnProcess own) {
+            return new PolledLeaseStore(
+                    store, store::free, wakeUps.wakeUps(), "coordination-free-locks", own.time(), own.scheduler());
+        }
+
+        @Bean(destroyMethod = "close")
+        ThreadedLeaseStore coordinationLeaseStore(PolledLeaseStore polled, OwnProcess own) {
+            ThreadedLeaseStore store =
+                    new ThreadedLeaseStore(polled, "coordination-redis", PATIENCE, own.time(), own.scheduler());
+            String warning = store.warning();
+            Throwable problem = store.problem();
+            if (problem != null) {
+                log.warn("Redis does not answer, and no lock is granted until it does: {}", problem.toString());
+            } else if (warning != null) {
+                log.warn(warning);
+            }
+            return store;
+        }
+
+        @Bean
+        @ConditionalOnMissingBean(Channel.class)
+        @ConditionalOnProperty(name = "coordination.peers.enabled", matchIfMissing = true)
+        RedisRegistry coordinationRegistry(RedisConnections redis, OwnProcess own) {
+            return new RedisRegistry(redis.dedicated(), redis.prefix, own.cluster());
+        }
+
+        @Bean
+        @ConditionalOnMissingBean(Channel.class)
+        @ConditionalOnProperty(name = "coordination.peers.enabled", matchIfMissing = true)
+        RedisMailbox coordinationMailbox(RedisConnections redis) {
+            return new RedisMailbox(redis.dedicated(), redis.prefix);
+        }
     }
 }

@@ -10,12 +10,14 @@ final class StarterHints implements RuntimeHintsRegistrar {
 
     private static final List<String> LIBRARIES = List.of(
             "com.zaxxer.hikari.HikariDataSource",
+            "io.lettuce.core.RedisClient",
             "net.javacrumbs.shedlock.core.LockProvider",
             "org.postgresql.PGConnection",
             "org.springframework.integration.support.locks.DistributedLock",
             "org.springframework.jdbc.core.JdbcTemplate",
             "org.springframework.transaction.TransactionExecution",
-            "reactor.core.publisher.Mono");
+            "reactor.core.publisher.Mono",
+            "redis.clients.jedis.Jedis");
 
     @Override
     public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {

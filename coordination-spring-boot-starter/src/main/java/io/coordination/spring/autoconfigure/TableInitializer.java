@@ -24,6 +24,7 @@ import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
@@ -49,6 +50,7 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
 
     private final Table table;
     private final String name;
+    private final Runnable precondition;
     private volatile boolean isLate;
     private volatile boolean isClosed;
 
@@ -77,8 +79,10 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
         }
     }
 
-    TableInitializer(Table table, Jdbc jdbc, DataSource dataSource) {
+    /** @param precondition runs before the table is created, and throws if it must not be */
+    TableInitializer(Table table, Jdbc jdbc, DataSource dataSource, Runnable precondition) {
         super(dataSource, settings(table.script, jdbc.initializeSchema()));
+        this.precondition = precondition;
         this.table = table;
         this.name = table.name(jdbc);
     }
@@ -95,7 +99,7 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
     /** By its address if possible: that needs no connection for each table. */
     @Override
     protected boolean isEmbeddedDatabase() {
-        SimpleDriverDataSource settings = UnpooledConnections.settings(getDataSource());
+        SimpleDriverDataSource settings = DataSources.settings(getDataSource());
         return settings == null || settings.getDriver() == null
                 ? super.isEmbeddedDatabase()
                 : EmbeddedDatabaseConnection.isEmbedded(
@@ -121,6 +125,7 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
     }
 
     private void create(Scripts scripts) {
+        precondition.run();
         for (int attempt = 1; ; attempt++) {
             try {
                 super.runScripts(scripts);
@@ -139,7 +144,7 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
             try {
                 create(scripts);
                 return;
-            } catch (DataAccessException failure) {
+            } catch (DataAccessException | InvalidConfigurationPropertyValueException failure) {
                 if (!isAway(failure)) {
                     log.error("The table {} could not be created", name, failure);
                     return;

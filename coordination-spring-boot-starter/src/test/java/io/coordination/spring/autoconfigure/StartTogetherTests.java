@@ -46,7 +46,7 @@ class StartTogetherTests {
                 "coordination_inbox",
                 "coordination_state",
                 SchemaInitialization.ALWAYS);
-        TableInitializer table = new TableInitializer(TableInitializer.Table.LOCK, jdbc, database);
+        TableInitializer table = new TableInitializer(TableInitializer.Table.LOCK, jdbc, database, () -> {});
         try {
             together.await();
         } catch (Exception e) {

@@ -1,0 +1,179 @@
+package io.coordination.jdbc;
+
+import io.coordination.runtime.Workers;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.time.Duration;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The few connections of {@link DedicatedConnections}. They are opened when needed, and closed when idle. One is kept free for renewals. HikariCP cannot do this job: it is
+ * optional, and cannot reserve a connection.
+ */
+final class ConnectionPool implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+
+    private static final int SIZE = 3;
+
+    /** A connection that was unused for longer is tested first. */
+    private static final long TRUSTED_FOR = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private static final int TEST_TIMEOUT_SECONDS = 2;
+
+    /** So that a change of the credentials or of the server's address takes effect. */
+    private static final long MAXIMUM_AGE = TimeUnit.MINUTES.toNanos(10);
+
+    enum Purpose {
+        RENEWAL,
+        OTHER
+    }
+
+    interface Opener {
+        Connection open() throws SQLException;
+    }
+
+    interface Work<T> {
+        T on(Connection connection) throws SQLException;
+    }
+
+    private record Entry(Connection connection, long openedAt, long usedAt) {}
+
+    private final Opener opener;
+    private final long idleTimeout;
+    private final Executor later;
+    private final Semaphore all = new Semaphore(SIZE, true);
+    private final Semaphore others = new Semaphore(SIZE - 1, true);
+
+    /** The one that was used last is first, so that the others become idle. */
+    private final Deque<Entry> idle = new ConcurrentLinkedDeque<>();
+
+    private final AtomicBoolean isCleanupPlanned = new AtomicBoolean();
+    private volatile boolean isClosed;
+
+    /** @param idleTimeout an unused connection is closed after this time, or at most twice as much */
+    ConnectionPool(Opener opener, Duration idleTimeout) {
+        this.opener = opener;
+        this.idleTimeout = idleTimeout.toNanos();
+        this.later = CompletableFuture.delayedExecutor(
+                this.idleTimeout, TimeUnit.NANOSECONDS, Workers.onDemand("coordination-connections"));
+    }
+
+    /** @param timeout how long to wait for a connection that is in use */
+    <T> T use(Purpose purpose, Duration timeout, Work<T> work) throws SQLException {
+        if (purpose == Purpose.RENEWAL) {
+            return useAny(timeout, work);
+        }
+        acquire(others, timeout);
+        try {
+            return useAny(timeout, work);
+        } finally {
+            others.release();
+        }
+    }
+
+    private <T> T useAny(Duration timeout, Work<T> work) throws SQLException {
+        acquire(all, timeout);
+        try {
+            Entry entry = borrow();
+            T result;
+            try {
+                result = work.on(entry.connection());
+            } catch (SQLException | RuntimeException | Error failure) {
+                if (failure instanceof Exception exception && SqlErrors.isOfOneRow(exception)) {
+                    keep(entry);
+                } else {
+                    // After a failover, a connection can be alive and lead to a server that only reads
+                    close(entry);
+                }
+                throw failure;
+            }
+            keep(entry);
+            return result;
+        } finally {
+            all.release();
+        }
+    }
+
+    private static void acquire(Semaphore permits, Duration timeout) throws SQLException {
+        try {
+            if (!permits.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+                throw new SQLTransientConnectionException(
+                        "All connections of the locks have waited for the database for " + timeout.toMillis() + " ms.");
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new SQLTransientConnectionException(
+                    "Interrupted while waiting for a connection of the locks.", interrupted);
+        }
+    }
+
+    private Entry borrow() throws SQLException {
+        Entry entry = idle.pollFirst();
+        if (entry != null) {
+            long now = System.nanoTime();
+            if (now - entry.openedAt() > MAXIMUM_AGE) {
+                close(entry);
+            } else if (now - entry.usedAt() < TRUSTED_FOR || entry.connection().isValid(TEST_TIMEOUT_SECONDS)) {
+                return entry;
+            } else {
+                // The others have most likely died with it
+                close(entry);
+                closeIdle(each -> true);
+            }
+        }
+        return new Entry(opener.open(), System.nanoTime(), System.nanoTime());
+    }
+
+    private void keep(Entry entry) {
+        idle.addFirst(new Entry(entry.connection(), entry.openedAt(), System.nanoTime()));
+        if (isClosed) {
+            close();
+        } else {
+            planCleanup();
+        }
+    }
+
+    private void planCleanup() {
+        if (!isCleanupPlanned.get() && !idle.isEmpty() && isCleanupPlanned.compareAndSet(false, true)) {
+            later.execute(() -> {
+                isCleanupPlanned.set(false);
+                closeIdle(entry -> System.nanoTime() - entry.usedAt() >= idleTimeout);
+                planCleanup();
+            });
+        }
+    }
+
+    /** Later calls open a connection each. */
+    @Override
+    public void close() {
+        isClosed = true;
+        closeIdle(entry -> true);
+    }
+
+    private void closeIdle(Predicate<Entry> which) {
+        for (Entry entry : idle) {
+            if (which.test(entry) && idle.remove(entry)) {
+                close(entry);
+            }
+        }
+    }
+
+    private static void close(Entry entry) {
+        try {
+            entry.connection().close();
+        } catch (SQLException broken) {
+            log.debug("A connection of the locks could not be closed", broken);
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.coordination.jdbc;
+
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
+import org.springframework.jdbc.datasource.SimpleDriverDataSource;
+import org.springframework.jdbc.support.JdbcUtils;
+import org.springframework.util.ClassUtils;
+
+/**
+ * How a pool opens its connections.
+ *
+ * @param driver opens a connection with the pool's address, credentials and properties
+ */
+record ConnectionRecipe(
+        ConnectionPool.Opener driver,
+        @Nullable String catalog,
+        @Nullable String schema,
+        List<String> initSql) {
+
+    private static final int SET_UP_TIMEOUT_MILLIS = 10_000;
+
+    static ConnectionPool.Opener opener(DataSource unpooled, @Nullable String user, @Nullable String password) {
+        return () -> user == null ? unpooled.getConnection() : unpooled.getConnection(user, password);
+    }
+
+    static ConnectionPool.Opener opener(
+            String url,
+            @Nullable String driverClass,
+            Map<?, ?> given,
+            @Nullable String user,
+            @Nullable String password) {
+        Properties properties = new Properties();
+        properties.putAll(Dialect.ofUrl(url).loginTimeouts());
+        given.forEach((name, value) -> properties.setProperty(name.toString(), value.toString()));
+        return () -> {
+            Driver driver = driverClass == null
+                    ? DriverManager.getDriver(url)
+                    : BeanUtils.instantiateClass(ClassUtils.resolveClassName(driverClass, null), Driver.class);
+            SimpleDriverDataSource direct = new SimpleDriverDataSource(driver, url, properties);
+            return Objects.requireNonNull(
+                    direct.getConnection(user, password), "The driver does not accept the URL of the pool.");
+        };
+    }
+
+    /** The connection commits each statement, whatever the pool's do. */
+    Connection open() throws SQLException {
+        Connection connection = driver.open();
+        try {
+            NetworkTimeout.set(connection, SET_UP_TIMEOUT_MILLIS);
+            connection.setAutoCommit(true);
+            if (catalog != null) {
+                connection.setCatalog(catalog);
+            }
+            if (schema != null) {
+                connection.setSchema(schema);
+            }
+            for (String sql : Stream.concat(
+                            initSql.stream(),
+                            Stream.ofNullable(Dialect.of(connection).shortLockTimeout()))
+                    .toList()) {
+                try (Statement statement = connection.createStatement()) {
+                    statement.execute(sql);
+                }
+            }
+            return connection;
+        } catch (SQLException | RuntimeException failure) {
+            JdbcUtils.closeConnection(connection);
+            throw failure;
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package io.coordination.jdbc;
+
+import io.coordination.lock.Resource;
+import java.sql.SQLException;
+import java.sql.SQLTransientException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
+
+/**
+ * Keeps one blocked row or bad request from failing the rest of its batch. After a failure it leaves out the rows that another transaction has locked, or else splits the batch. It
+ * remembers the blocked rows, so that later batches do not wait for them again.
+ */
+final class FailureIsolation {
+
+    private static final int MAXIMUM_REMEMBERED = 10_000;
+
+    private final Function<List<Resource>, Set<Resource>> findBlocked;
+    private final Duration timeout;
+    private final Set<Resource> blocked = ConcurrentHashMap.newKeySet();
+
+    private record Request<R, A>(R request, Resource resource, CompletableFuture<A> answer) {}
+
+    /**
+     * @param findBlocked returns those locks whose rows are locked, without waiting
+     * @param timeout how long the search for the cause of a failure may take
+     */
+    FailureIsolation(Function<List<Resource>, Set<Resource>> findBlocked, Duration timeout) {
+        this.findBlocked = findBlocked;
+        this.timeout = timeout;
+    }
+
+    /** Returns a completed future for each request. The statements must be safe to repeat. */
+    <R, A> List<CompletableFuture<A>> run(
+            List<R> requests, Function<R, Resource> resource, Function<List<R>, List<A>> statements) {
+        List<Request<R, A>> all = requests.stream()
+                .map(each -> new Request<>(each, resource.apply(each), new CompletableFuture<A>()))
+                .toList();
+        try {
+            List<Request<R, A>> rest = withoutBlocked(
+                    all,
+                    all.stream()
+                            .map(Request::resource)
+                            .filter(blocked::contains)
+                            .toList());
+            DataAccessException failure = attempt(rest, statements);
+            if (failure != null) {
+                isolate(rest, statements, failure, System.nanoTime() + timeout.toNanos());
+            }
+        } catch (DataAccessException ofTheDatabase) {
+            fail(all, ofTheDatabase);
+        }
+        return all.stream().map(Request::answer).toList();
+    }
+
+    private <R, A> void isolate(
+            List<Request<R, A>> failed,
+            Function<List<R>, List<A>> statements,
+            DataAccessException failure,
+            long deadline) {
+        if (failure instanceof CannotGetJdbcConnectionException || System.nanoTime() - deadline > 0) {
+            throw failure;
+        }
+        if (failed.size() == 1) {
+            remember(Set.of(failed.get(0).resource()));
+            fail(failed, failure);
+            return;
+        }
+        List<Request<R, A>> rest =
+                withoutBlocked(failed, failed.stream().map(Request::resource).toList());
+        int half = rest.size() / 2;
+        for (List<Request<R, A>> part : rest.size() < failed.size()
+                ? List.of(rest)
+                : List.of(rest.subList(0, half), rest.subList(half, rest.size()))) {
+            DataAccessException again = attempt(part, statements);
+            if (again != null) {
+                isolate(part, statements, again, deadline);
+            }
+        }
+    }
+
+    /** Returns the failure; null if all requests are answered. */
+    private static <R, A> @Nullable DataAccessException attempt(
+            List<Request<R, A>> part, Function<List<R>, List<A>> statements) {
+        try {
+            List<A> answers = part.isEmpty()
+                    ? List.of()
+                    : statements.apply(part.stream().map(Request::request).toList());
+            for (int i = 0; i < part.size(); i++) {
+                part.get(i).answer().complete(answers.get(i));
+            }
+            return null;
+        } catch (DataAccessException failure) {
+            return failure;
+        }
+    }
+
+    /** Fails the requests for those of the suspects that are blocked now, and returns the others. */
+    private <R, A> List<Request<R, A>> withoutBlocked(List<Request<R, A>> requests, List<Resource> suspects) {
+        if (suspects.isEmpty()) {
+            return requests;
+        }
+        Set<Resource> found = findBlocked.apply(suspects);
+        suspects.stream().filter(resource -> !found.contains(resource)).forEach(blocked::remove);
+        remember(found);
+        List<Request<R, A>> rest = new ArrayList<>();
+        for (Request<R, A> each : requests) {
+            if (found.contains(each.resource())) {
+                each.answer()
+                        .completeExceptionally(
+                                new SQLTransientException("Another transaction has locked the row of the lock "
+                                        + each.resource() + ". Commit it, or roll it back."));
+            } else {
+                rest.add(each);
+            }
+        }
+        return rest;
+    }
+
+    private void remember(Set<Resource> found) {
+        if (blocked.size() >= MAXIMUM_REMEMBERED) {
+            blocked.clear();
+        }
+        blocked.addAll(found);
+    }
+
+    private static <R, A> void fail(List<Request<R, A>> requests, DataAccessException failure) {
+        Throwable cause = failure.getCause() instanceof SQLException sql ? sql : failure;
+        requests.forEach(each -> each.answer().completeExceptionally(cause));
+    }
+}

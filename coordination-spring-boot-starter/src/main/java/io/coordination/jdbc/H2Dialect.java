@@ -1,0 +1,45 @@
+package io.coordination.jdbc;
+
+import java.util.List;
+import org.springframework.jdbc.core.JdbcOperations;
+
+/** H2, in any mode but that of Oracle. */
+record H2Dialect() implements Dialect {
+
+    private static final String CHANGES = TakeRules.changes("held.", "asked.$1");
+
+    private static final String CLAIM =
+            "cast(? as varchar), cast(? as varchar), cast(? as varchar), cast(? as varchar), cast(? as bigint), cast(? as varchar)";
+
+    /** H2 extracts an epoch by a slow division of decimals. */
+    @Override
+    public String now() {
+        return "datediff(microsecond, timestamp '1970-01-01 00:00:00', current_timestamp at time zone 'UTC')";
+    }
+
+    @Override
+    public String shortLockTimeout() {
+        return "set lock_timeout 500";
+    }
+
+    @Override
+    public void requireLocks(JdbcOperations jdbc) {
+        if (!jdbc.queryForList("select 1 where '' is null").isEmpty()) {
+            throw new IllegalStateException(
+                    "Locks do not work on H2 with MODE=Oracle, in which an empty text is null. Let them stay in this JVM, which is enough for"
+                            + " tests: coordination.store=local.");
+        }
+    }
+
+    @Override
+    public List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims) {
+        String row = "(" + rules.row(CLAIM, now(), "cast(? as bigint)") + ")";
+        Sql merge = new Sql("select " + LeaseRow.columns(now()) + " from final table (merge into " + rules.table()
+                        + " as held using (values ")
+                .addEach(claims, ", ", claim -> new Sql(row, claim.values()))
+                .add(") as asked " + rules.columns() + " on held.id = asked.id when matched then update set " + CHANGES
+                        + " when not matched then insert " + rules.columns() + " values "
+                        + rules.columns().replaceAll("\\w+", "asked.$0") + ")");
+        return query(jdbc, merge, LeaseRow::read);
+    }
+}

@@ -1,0 +1,55 @@
+package io.coordination.jdbc;
+
+import io.coordination.lock.SharedWakeUps;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What becomes of a lock with waiters when its holder, or the next ticket, is released. The rules are those of {@code release.lua}.
+ *
+ * @param before the row as it was read; it is changed only if it still is so
+ * @param isByHolder whether the released ticket holds the lease
+ * @param isFree whether the lock is free afterwards, so that the reservation for the next ticket begins
+ * @param wakes the process to wake, or {@link SharedWakeUps#EVERYBODY}; null for none
+ */
+record HandOver(
+        LeaseRow before,
+        boolean isByHolder,
+        boolean isFree,
+        String next,
+        int othersWait,
+        @Nullable String wakes) {
+
+    /** @param queue the tickets that wait, in any order */
+    static HandOver of(LeaseRow row, String released, List<String> queue) {
+        boolean isByHolder = row.owner().equals(released);
+        String next = row.next().equals(released) ? "" : row.next();
+        if (!isByHolder && row.isHeld()) {
+            return new HandOver(row, false, false, next, row.othersWait(), null);
+        }
+        if (row.othersWait() == 0) {
+            // At most one instance waits, so no other is woken
+            return new HandOver(row, isByHolder, true, next, 0, next.isEmpty() ? null : SharedWakeUps.EVERYBODY);
+        }
+        List<String> others =
+                queue.stream().filter(ticket -> !ticket.equals(released)).toList();
+        String first = Stream.concat(Stream.of(next), others.stream())
+                .filter(ticket -> !ticket.isEmpty())
+                .min(Comparator.comparingLong(LeaseRow::micros))
+                .orElse("");
+        if (others.isEmpty() || row.othersWait() == LeaseRow.UNLISTED) {
+            // A refused waiter may not have joined the queue yet
+            return new HandOver(row, isByHolder, true, first, 0, SharedWakeUps.EVERYBODY);
+        }
+        boolean losesItsPlace = !next.isEmpty() && !next.equals(first) && !others.contains(next);
+        return new HandOver(
+                row,
+                isByHolder,
+                true,
+                first,
+                row.othersWait(),
+                losesItsPlace ? SharedWakeUps.EVERYBODY : LeaseRow.process(first));
+    }
+}

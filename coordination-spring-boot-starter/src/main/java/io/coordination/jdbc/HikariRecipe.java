@@ -1,0 +1,61 @@
+package io.coordination.jdbc;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariCredentialsProvider;
+import com.zaxxer.hikari.util.Credentials;
+import com.zaxxer.hikari.util.PropertyElf;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
+import org.springframework.util.ClassUtils;
+
+/** Reads how a pool of HikariCP opens its connections. A class of its own, as HikariCP is optional. */
+final class HikariRecipe {
+
+    private HikariRecipe() {}
+
+    /** Returns null for a pool that gets its connections through JNDI. */
+    static @Nullable ConnectionRecipe of(DataSource dataSource) {
+        HikariConfig pool = (HikariConfig) dataSource;
+        ConnectionPool.Opener driver = driver(pool, credentials(pool));
+        return driver == null
+                ? null
+                : new ConnectionRecipe(
+                        driver,
+                        pool.getCatalog(),
+                        pool.getSchema(),
+                        Stream.ofNullable(pool.getConnectionInitSql()).toList());
+    }
+
+    private static ConnectionPool.@Nullable Opener driver(HikariConfig pool, Credentials login) {
+        DataSource unpooled = pool.getDataSource();
+        if (unpooled == null && pool.getDataSourceClassName() != null) {
+            unpooled = BeanUtils.instantiateClass(
+                    ClassUtils.resolveClassName(pool.getDataSourceClassName(), null), DataSource.class);
+            PropertyElf.setTargetFromProperties(unpooled, pool.getDataSourceProperties());
+        }
+        if (unpooled != null) {
+            return ConnectionRecipe.opener(unpooled, login.getUsername(), login.getPassword());
+        }
+        return pool.getJdbcUrl() == null
+                ? null
+                : ConnectionRecipe.opener(
+                        pool.getJdbcUrl(),
+                        pool.getDriverClassName(),
+                        pool.getDataSourceProperties(),
+                        login.getUsername(),
+                        login.getPassword());
+    }
+
+    /** Credentials that rotate come from a provider, a setter, or a subclass that overrides one of the getters. */
+    private static Credentials credentials(HikariConfig pool) {
+        HikariCredentialsProvider provider = pool.getCredentialsProvider();
+        if (provider != null) {
+            return provider.getCredentials();
+        }
+        boolean overridesCredentials =
+                ClassUtils.getMethod(pool.getClass(), "getCredentials").getDeclaringClass() != HikariConfig.class;
+        return overridesCredentials ? pool.getCredentials() : Credentials.of(pool.getUsername(), pool.getPassword());
+    }
+}

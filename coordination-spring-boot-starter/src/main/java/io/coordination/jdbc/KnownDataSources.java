@@ -1,0 +1,144 @@
+package io.coordination.jdbc;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.Advised;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.beans.PropertyAccessor;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.util.ClassUtils;
+
+/** Finds the pool or the driver behind the wrappers of a data source, and reads its present settings. */
+final class KnownDataSources {
+
+    private static final int MAXIMUM_WRAPPERS = 20;
+
+    /** By class name, as all are optional. */
+    private static final Map<String, Function<DataSource, @Nullable ConnectionRecipe>> READERS = Map.of(
+            "com.zaxxer.hikari.HikariDataSource", pool -> HikariRecipe.of(pool),
+            "org.apache.tomcat.jdbc.pool.DataSource", KnownDataSources::tomcat,
+            "org.apache.commons.dbcp2.BasicDataSource", KnownDataSources::dbcp,
+            "com.mchange.v2.c3p0.ComboPooledDataSource", KnownDataSources::c3p0,
+            "com.alibaba.druid.pool.DruidDataSource", KnownDataSources::druid,
+            "org.springframework.jdbc.datasource.AbstractDriverBasedDataSource", KnownDataSources::unpooled,
+            "org.postgresql.ds.PGSimpleDataSource", KnownDataSources::unpooled,
+            "org.mariadb.jdbc.MariaDbDataSource", KnownDataSources::unpooled,
+            "com.mysql.cj.jdbc.MysqlDataSource", KnownDataSources::unpooled,
+            "org.h2.jdbcx.JdbcDataSource", KnownDataSources::unpooled);
+
+    private KnownDataSources() {}
+
+    /** Returns null if the data source is of an unknown kind, or hides its settings. */
+    static @Nullable ConnectionRecipe recipe(DataSource outermost) throws Exception {
+        DataSource layer = outermost;
+        for (int depth = 0; layer != null && depth < MAXIMUM_WRAPPERS; depth++) {
+            for (Class<?> type = layer.getClass();
+                    type != null && !(layer instanceof Advised);
+                    type = type.getSuperclass()) {
+                Function<DataSource, @Nullable ConnectionRecipe> reader = READERS.get(type.getName());
+                if (reader != null) {
+                    return reader.apply(layer);
+                }
+            }
+            layer = inside(layer);
+        }
+        return null;
+    }
+
+    private static @Nullable DataSource inside(DataSource wrapper) throws Exception {
+        if (wrapper instanceof Advised proxy) {
+            // Also the present target of a bean that is refreshed with new credentials
+            return (DataSource) proxy.getTargetSource().getTarget();
+        }
+        if (wrapper instanceof DelegatingDataSource delegating) {
+            return delegating.getTargetDataSource();
+        }
+        for (String name : READERS.keySet()) {
+            Class<?> type = ClassUtils.isPresent(name, null) ? ClassUtils.resolveClassName(name, null) : null;
+            if (type != null && wrapper.isWrapperFor(type)) {
+                return (DataSource) wrapper.unwrap(type);
+            }
+        }
+        return null;
+    }
+
+    /** One that hands out the same connection to all is no driver. */
+    private static @Nullable ConnectionRecipe unpooled(DataSource driver) {
+        return driver instanceof SingleConnectionDataSource
+                ? null
+                : new ConnectionRecipe(driver::getConnection, null, null, List.of());
+    }
+
+    private static @Nullable ConnectionRecipe tomcat(DataSource pool) {
+        PropertyAccessor settings = new BeanWrapperImpl(
+                Objects.requireNonNull(new BeanWrapperImpl(pool).getPropertyValue("poolProperties")));
+        ConnectionPool.Opener driver =
+                driver(settings, "url", "driverClassName", "username", settings.getPropertyValue("dbProperties"));
+        return driver == null
+                ? null
+                : new ConnectionRecipe(
+                        driver,
+                        text(settings, "defaultCatalog"),
+                        null,
+                        Stream.ofNullable(text(settings, "initSQL")).toList());
+    }
+
+    private static @Nullable ConnectionRecipe dbcp(DataSource pool) {
+        PropertyAccessor settings = new BeanWrapperImpl(pool);
+        // These have no public getter
+        Object properties = new DirectFieldAccessor(pool).getPropertyValue("connectionProperties");
+        ConnectionPool.Opener driver = driver(settings, "url", "driverClassName", "username", properties);
+        return driver == null
+                ? null
+                : new ConnectionRecipe(
+                        driver, text(settings, "defaultCatalog"), text(settings, "defaultSchema"), initSql(settings));
+    }
+
+    private static @Nullable ConnectionRecipe druid(DataSource pool) {
+        PropertyAccessor settings = new BeanWrapperImpl(pool);
+        ConnectionPool.Opener driver =
+                driver(settings, "url", "driverClassName", "username", settings.getPropertyValue("connectProperties"));
+        return driver == null
+                ? null
+                : new ConnectionRecipe(driver, text(settings, "defaultCatalog"), null, initSql(settings));
+    }
+
+    private static @Nullable ConnectionRecipe c3p0(DataSource pool) {
+        PropertyAccessor settings = new BeanWrapperImpl(pool);
+        ConnectionPool.Opener driver =
+                driver(settings, "jdbcUrl", "driverClass", "user", settings.getPropertyValue("properties"));
+        return driver == null ? null : new ConnectionRecipe(driver, null, null, List.of());
+    }
+
+    /** The texts are the names of the pool's properties. */
+    private static ConnectionPool.@Nullable Opener driver(
+            PropertyAccessor settings, String url, String driverClass, String user, @Nullable Object properties) {
+        String address = text(settings, url);
+        return address == null
+                ? null
+                : ConnectionRecipe.opener(
+                        address,
+                        text(settings, driverClass),
+                        properties instanceof Map<?, ?> given ? given : Map.of(),
+                        text(settings, user),
+                        text(settings, "password"));
+    }
+
+    private static @Nullable String text(PropertyAccessor settings, String property) {
+        return (String) settings.getPropertyValue(property);
+    }
+
+    private static List<String> initSql(PropertyAccessor settings) {
+        return settings.getPropertyValue("connectionInitSqls") instanceof Collection<?> all
+                ? all.stream().map(String::valueOf).toList()
+                : List.of();
+    }
+}

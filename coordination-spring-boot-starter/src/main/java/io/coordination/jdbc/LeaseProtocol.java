@@ -1,0 +1,204 @@
+package io.coordination.jdbc;
+
+import io.coordination.jdbc.WaiterRows.Waiter;
+import io.coordination.lock.AcquireAnswer;
+import io.coordination.lock.LeaseRelease;
+import io.coordination.lock.LeaseRequest;
+import io.coordination.lock.ReleaseAnswer;
+import io.coordination.lock.RenewAnswer;
+import io.coordination.lock.SharedWakeUps;
+import io.coordination.lock.Ticket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.jdbc.core.JdbcOperations;
+
+/**
+ * The statements that take, renew and release a batch of leases, in their order. Without waiters in other instances, taking and releasing need one statement. Every step may be
+ * repeated. The texts of wake-ups are collected, to be sent when the connection is free again.
+ */
+final class LeaseProtocol {
+
+    /** A hand-over is repeated when a waiter came or left meanwhile. */
+    private static final int HAND_OVER_ATTEMPTS = 10;
+
+    private final LockRows rows;
+    private final WaiterRows waiters;
+    private final boolean wakesAll;
+
+    /** The tickets of this store that may have a row in a queue. */
+    private final Set<Waiter> queued = ConcurrentHashMap.newKeySet();
+
+    /** @param wakesAll whether wake-ups reach every instance */
+    LeaseProtocol(LockRows rows, boolean wakesAll) {
+        this.rows = rows;
+        this.waiters = new WaiterRows(rows);
+        this.wakesAll = wakesAll;
+    }
+
+    LockRows rows() {
+        return rows;
+    }
+
+    List<AcquireAnswer> acquire(JdbcOperations jdbc, List<LeaseRequest> requests, Set<String> wakeUps) {
+        List<Claim> claims = requests.stream().map(rows::claim).toList();
+        Map<String, LeaseRow> taken = rows.take(jdbc, claims);
+        List<AcquireAnswer> answers = new ArrayList<>();
+        List<Waiter> joining = new ArrayList<>();
+        List<Waiter> served = new ArrayList<>();
+        List<String> untrusted = new ArrayList<>();
+        for (int i = 0; i < requests.size(); i++) {
+            LeaseRequest request = requests.get(i);
+            Claim claim = claims.get(i);
+            LeaseRow row = taken.get(claim.id());
+            if (row == null) {
+                throw new ConcurrencyFailureException(
+                        "The row of the lock " + request.resource() + " was deleted while it was taken.");
+            }
+            Waiter waiter = new Waiter(claim.id(), request.ticket());
+            if (row.owner().equals(claim.owner())) {
+                answers.add(granted(request, row));
+                if (queued.contains(waiter)) {
+                    served.add(waiter);
+                }
+                if (row.othersWait() == LeaseRow.UNLISTED) {
+                    untrusted.add(row.id());
+                    wakeUps.add(SharedWakeUps.text(SharedWakeUps.EVERYBODY, request.resource()));
+                }
+            } else {
+                answers.add(busy(row));
+                if (!row.next().equals(claim.owner())) {
+                    joining.add(waiter);
+                } else if (wakesAll && row.isHeld()) {
+                    wakeUps.add(SharedWakeUps.text(LeaseRow.process(row.owner()), request.resource()));
+                }
+            }
+        }
+        join(jdbc, joining);
+        leave(jdbc, served);
+        beginQueuesAnew(jdbc, untrusted);
+        return answers;
+    }
+
+    AcquireAnswer.@Nullable Granted reacquire(JdbcOperations jdbc, Ticket released, LeaseRequest request) {
+        Claim claim = rows.claim(request);
+        LeaseRow row = rows.retake(jdbc, released, claim)
+                ? rows.read(jdbc, List.of(claim.id())).get(claim.id())
+                : null;
+        return row != null && row.owner().equals(claim.owner()) ? granted(request, row) : null;
+    }
+
+    List<RenewAnswer> renew(JdbcOperations jdbc, List<LeaseRequest> requests) {
+        List<Claim> claims = requests.stream().map(rows::claim).toList();
+        rows.renew(jdbc, claims);
+        // Some drivers do not count a row that the update leaves as it is
+        Map<String, LeaseRow> renewed =
+                rows.read(jdbc, claims.stream().map(Claim::id).toList());
+        List<RenewAnswer> answers = new ArrayList<>();
+        for (int i = 0; i < requests.size(); i++) {
+            LeaseRow row = renewed.get(claims.get(i).id());
+            answers.add(
+                    row != null && row.owner().equals(claims.get(i).owner())
+                            ? new RenewAnswer.Renewed(requests.get(i).sentAt(), othersMayWait(row))
+                            : new RenewAnswer.NotHeld());
+        }
+        return answers;
+    }
+
+    List<ReleaseAnswer> release(JdbcOperations jdbc, List<LeaseRelease> releases, Set<String> wakeUps) {
+        Map<String, LeaseRelease> byId = new HashMap<>();
+        releases.forEach(release -> byId.put(rows.id(release.resource()), release));
+        List<Waiter> withdrawn = new ArrayList<>();
+        byId.forEach((id, release) -> withdrawn.add(new Waiter(id, release.ticket())));
+        withdrawn.removeIf(waiter -> !queued.remove(waiter));
+        if (!withdrawn.isEmpty()) {
+            // If this fails, the waiters count as dead ones
+            waiters.remove(jdbc, withdrawn);
+            rows.markQueuesChanged(jdbc, withdrawn.stream().map(Waiter::lock).toList());
+        }
+        List<String> tickets =
+                releases.stream().map(release -> release.ticket().toString()).toList();
+        boolean isDone = rows.releaseUnwanted(jdbc, List.copyOf(byId.keySet()), tickets) == releases.size();
+        for (int attempt = 0; !isDone; attempt++) {
+            if (attempt == HAND_OVER_ATTEMPTS) {
+                throw new ConcurrencyFailureException(
+                        "The waiters of a lock changed during each attempt to release it.");
+            }
+            isDone = handOver(jdbc, byId, wakeUps);
+        }
+        return Collections.nCopies(releases.size(), new ReleaseAnswer.Released());
+    }
+
+    /** Returns false if a row has changed between reading and writing it. */
+    private boolean handOver(JdbcOperations jdbc, Map<String, LeaseRelease> byId, Set<String> wakeUps) {
+        Map<LeaseRow, LeaseRelease> open = new HashMap<>();
+        for (LeaseRow row : rows.read(jdbc, List.copyOf(byId.keySet())).values()) {
+            LeaseRelease release = Objects.requireNonNull(byId.get(row.id()));
+            String ticket = release.ticket().toString();
+            if (row.owner().equals(ticket) || row.next().equals(ticket)) {
+                open.put(row, release);
+            }
+        }
+        Function<String, List<String>> queues = waiters.queues(
+                jdbc,
+                open.keySet().stream()
+                        .filter(row -> row.othersWait() != 0)
+                        .map(LeaseRow::id)
+                        .toList());
+        List<HandOver> handOvers = new ArrayList<>();
+        open.forEach((row, release) -> {
+            HandOver handOver = HandOver.of(row, release.ticket().toString(), queues.apply(row.id()));
+            handOvers.add(handOver);
+            String woken = handOver.wakes();
+            if (woken != null) {
+                wakeUps.add(SharedWakeUps.text(woken, release.resource()));
+            }
+        });
+        return handOvers.isEmpty() || rows.handOver(jdbc, handOvers) == handOvers.size();
+    }
+
+    private void join(JdbcOperations jdbc, List<Waiter> joining) {
+        if (!joining.isEmpty()) {
+            queued.addAll(joining);
+            waiters.add(jdbc, joining);
+        }
+    }
+
+    private void leave(JdbcOperations jdbc, List<Waiter> served) {
+        if (!served.isEmpty()) {
+            waiters.remove(jdbc, served);
+            served.forEach(queued::remove);
+        }
+    }
+
+    /** Drops all dead waiters at once. The living ones are woken, and join again with their tickets. */
+    private void beginQueuesAnew(JdbcOperations jdbc, List<String> locks) {
+        if (!locks.isEmpty()) {
+            waiters.clear(jdbc, locks);
+            rows.forgetUnlistedWaiters(jdbc, locks);
+        }
+    }
+
+    private AcquireAnswer.Granted granted(LeaseRequest request, LeaseRow row) {
+        return new AcquireAnswer.Granted(row.tokenBase(), request.sentAt(), othersMayWait(row));
+    }
+
+    /** Without wake-ups the holder does not hear of later waiters. */
+    private boolean othersMayWait(LeaseRow row) {
+        return !wakesAll || row.hasWaiters();
+    }
+
+    private AcquireAnswer.Busy busy(LeaseRow row) {
+        AcquireAnswer.Busy busy = row.busy();
+        return wakesAll ? busy : new AcquireAnswer.Busy(Duration.ZERO, busy.holder(), busy.elsewhere());
+    }
+}

@@ -1,0 +1,228 @@
+package io.coordination.jdbc;
+
+import io.coordination.jdbc.Dialect.Commit;
+import io.coordination.lock.LeaseRequest;
+import io.coordination.lock.Resource;
+import io.coordination.lock.Ticket;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.springframework.jdbc.core.JdbcOperations;
+
+/** The statements on the rows of locks. Each takes any number of rows, and is committed alone: a paused process must hold no row. */
+final class LockRows {
+
+    private static final int MAXIMUM_THREAD_NAME_LENGTH = 60;
+
+    private final String table;
+    private final TableFormat format;
+    private final Dialect dialect;
+    private final String now;
+    private final TakeRules rules;
+
+    /** @throws IllegalStateException if locks do not work on this database */
+    LockRows(JdbcOperations jdbc, LockTable table) {
+        this.dialect = Dialect.of(jdbc);
+        dialect.requireLocks(jdbc);
+        this.table = table.name();
+        this.format = TableFormat.of(jdbc, table.name(), table.application());
+        this.now = dialect.now();
+        this.rules = new TakeRules(table.name(), format, now);
+    }
+
+    String id(Resource resource) {
+        return format.id(List.of(resource.name(), resource.key()));
+    }
+
+    Claim claim(LeaseRequest request) {
+        Resource resource = request.resource();
+        return new Claim(
+                id(resource),
+                format.fit(resource.name()),
+                format.fit(resource.key()),
+                request.ticket().toString(),
+                request.ticket().micros(),
+                format.fit(printable(request.holder().thread())),
+                Sql.micros(request.lease()));
+    }
+
+    /** Returns the rows afterwards, by their ids. They are locked in the order of their ids, so that two batches cannot deadlock. */
+    Map<String, LeaseRow> take(JdbcOperations jdbc, List<Claim> claims) {
+        return byId(dialect.take(
+                jdbc,
+                rules,
+                claims.stream().sorted(Comparator.comparing(Claim::id)).toList()));
+    }
+
+    /** Passes a lease on to another ticket of its process. Returns whether the released ticket held it, and no other waited. */
+    boolean retake(JdbcOperations jdbc, Ticket released, Claim claim) {
+        Sql update = new Sql(
+                update() + "owner = ?, ticket = ?, thread = ?, lease_until = " + now
+                        + " + ?, token_base = greatest(token_base + 1, " + now
+                        + ") where id = ? and owner = ? and next_ticket = 0 and others_wait = 0",
+                claim.owner(),
+                claim.ticket(),
+                claim.thread(),
+                claim.lease(),
+                claim.id(),
+                released.toString());
+        return dialect.update(jdbc, update, Commit.DURABLE) == 1;
+    }
+
+    /** Extends the leases that these claims still hold. A ticket belongs to one lock, so ids and tickets need not be paired. */
+    void renew(JdbcOperations jdbc, List<Claim> claims) {
+        Map<String, Long> leases = claims.stream().collect(Collectors.toMap(Claim::owner, Claim::lease, Math::max));
+        long usual = leases.values().iterator().next();
+        leases.values().removeIf(lease -> lease == usual);
+        Sql length = leases.isEmpty()
+                ? new Sql("?", usual)
+                : new Sql("case owner ")
+                        .addEach(
+                                leases.entrySet(),
+                                " ",
+                                other -> new Sql("when ? then " + other.getValue(), other.getKey()))
+                        .add(" else " + usual + " end");
+        Sql update = new Sql(update() + "lease_until = greatest(lease_until, " + now + " + ")
+                .add(length)
+                .add(")")
+                .add(heldBy(
+                        claims.stream().map(Claim::id).toList(),
+                        claims.stream().map(Claim::owner).toList()));
+        dialect.update(jdbc, update, Commit.DURABLE);
+    }
+
+    /** Releases the leases that these tickets hold and no other waits for. Returns how many there were. */
+    int releaseUnwanted(JdbcOperations jdbc, List<String> ids, List<String> tickets) {
+        Sql update = new Sql(update() + "owner = '', lease_until = " + now)
+                .add(heldBy(ids, tickets))
+                .add(" and next_ticket = 0 and others_wait = 0");
+        return dialect.update(jdbc, update, Commit.MAY_BE_LOST);
+    }
+
+    private Sql heldBy(List<String> ids, List<String> tickets) {
+        return new Sql(" where ").add(dialect.in("id", ids)).add(" and ").add(dialect.in("owner", tickets));
+    }
+
+    /** Returns how many of the rows were still as they had been read. Only its holder ever shortens a lease. */
+    int handOver(JdbcOperations jdbc, List<HandOver> all) {
+        Sql update = new Sql(update())
+                .add(assign(
+                        "lease_until",
+                        all,
+                        each -> new Sql(
+                                each.isByHolder()
+                                        ? now
+                                        : each.isFree() ? "greatest(lease_until, " + now + ")" : "lease_until")))
+                .add(", ")
+                .add(assign("owner", all, each -> new Sql(each.isByHolder() ? "''" : "owner")))
+                .add(", ")
+                .add(assign("next_owner", all, each -> new Sql("?", each.next())))
+                .add(", ")
+                .add(assign("next_ticket", all, each -> new Sql("?", LeaseRow.micros(each.next()))))
+                .add(", ")
+                .add(assign("others_wait", all, each -> new Sql("?", each.othersWait())))
+                .add(" where ")
+                .add(dialect.in(
+                        "id", all.stream().map(each -> each.before().id()).toList()))
+                .add(" and (")
+                .addEach(all, " or ", each -> isUnchanged(each.before()))
+                .add(")");
+        return dialect.update(jdbc, update, Commit.MAY_BE_LOST);
+    }
+
+    private static Sql assign(String column, List<HandOver> all, Function<HandOver, Sql> value) {
+        return new Sql(column + " = case id ")
+                .addEach(all, " ", each -> new Sql("when ? then ", each.before().id()).add(value.apply(each)))
+                .add(" else " + column + " end");
+    }
+
+    private static Sql isUnchanged(LeaseRow row) {
+        return new Sql(
+                "id = ? and owner = ? and next_owner = ? and others_wait = ?",
+                row.id(),
+                row.owner(),
+                row.next(),
+                row.othersWait());
+    }
+
+    /** Makes a release that has read the queues of these locks before read them again. */
+    void markQueuesChanged(JdbcOperations jdbc, List<String> ids) {
+        Sql update = new Sql(update() + "others_wait = " + LeaseRow.QUEUED
+                + " + mod(others_wait - 1, 1000000) where others_wait >= " + LeaseRow.QUEUED + " and ");
+        dialect.update(jdbc, update.add(dialect.in("id", ids)), Commit.MAY_BE_LOST);
+    }
+
+    /** All waiters of these locks must be woken afterwards. */
+    void forgetUnlistedWaiters(JdbcOperations jdbc, List<String> ids) {
+        Sql update = new Sql(update() + "others_wait = 0 where others_wait = " + LeaseRow.UNLISTED + " and ");
+        dialect.update(jdbc, update.add(dialect.in("id", ids)), Commit.MAY_BE_LOST);
+    }
+
+    Map<String, LeaseRow> read(JdbcOperations jdbc, List<String> ids) {
+        return read(jdbc, dialect.in("id", ids));
+    }
+
+    /** @param condition on the id */
+    Map<String, LeaseRow> read(JdbcOperations jdbc, Sql condition) {
+        Sql select =
+                new Sql("select " + LeaseRow.columns(now) + " from " + dialect.byId(table) + " where ").add(condition);
+        return byId(dialect.query(jdbc, select, LeaseRow::read));
+    }
+
+    /** Returns the rows that another transaction has locked, without waiting for them. */
+    Set<String> blocked(JdbcOperations jdbc, List<String> ids) {
+        Set<String> blocked = new HashSet<>(read(jdbc, ids).keySet());
+        Sql select = new Sql("select id from " + dialect.byId(table) + " where ")
+                .add(dialect.in("id", ids))
+                .add(" for update skip locked");
+        dialect.query(jdbc, select, (row, number) -> row.getString(1)).forEach(blocked::remove);
+        return blocked;
+    }
+
+    void delete(JdbcOperations jdbc, List<String> ids) {
+        dialect.update(jdbc, deletion(ids), Commit.MAY_BE_LOST);
+    }
+
+    /** Finds rows that were not held for so long. It does not lock them, so that no caller has to wait. */
+    List<String> unused(JdbcOperations jdbc, Duration age, int limit) {
+        Sql select = new Sql("select id from " + table + " where ")
+                .add(isUnused(age))
+                .add(" limit " + limit);
+        return jdbc.query(select.text(), (row, number) -> row.getString(1), select.values());
+    }
+
+    int deleteIfUnused(JdbcOperations jdbc, List<String> ids, Duration age) {
+        return dialect.update(jdbc, deletion(ids).add(" and ").add(isUnused(age)), Commit.MAY_BE_LOST);
+    }
+
+    private Sql isUnused(Duration age) {
+        return new Sql(
+                "lease_until < " + now + " - ? and token_base < " + now + " - ?", Sql.micros(age), Sql.micros(age));
+    }
+
+    private Sql deletion(List<String> ids) {
+        return new Sql(dialect.deleteById(table) + " where ").add(dialect.in("id", ids));
+    }
+
+    private String update() {
+        return "update " + dialect.byId(table) + " set ";
+    }
+
+    private static Map<String, LeaseRow> byId(List<LeaseRow> rows) {
+        return rows.stream().collect(Collectors.toMap(LeaseRow::id, Function.identity()));
+    }
+
+    /** Names of threads may contain anything, and databases do not take every character. */
+    private static String printable(String thread) {
+        return thread.codePoints()
+                .limit(MAXIMUM_THREAD_NAME_LENGTH)
+                .map(c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE ? '?' : c)
+                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+                .toString();
+    }
+}

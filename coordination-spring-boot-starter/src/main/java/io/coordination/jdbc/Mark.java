@@ -1,0 +1,41 @@
+package io.coordination.jdbc;
+
+import java.util.List;
+import org.springframework.jdbc.core.JdbcOperations;
+
+/**
+ * A number for a row of {@link HighWaterMarks}.
+ *
+ * @param columns of an insert: the id first, and the number last
+ * @param values of these columns
+ * @param allows {@code <} or {@code <=}: how a stored number compares with one that may replace it
+ */
+record Mark(String table, List<String> columns, List<Object> values, String allows) {
+
+    String column() {
+        return columns.get(columns.size() - 1);
+    }
+
+    Object number() {
+        return values.get(values.size() - 1);
+    }
+
+    /** @param number the expression for the last parameter */
+    String insert(String alias, String number) {
+        return "insert into " + table + alias + " (" + String.join(", ", columns) + ") values ("
+                + "?, ".repeat(values.size() - 1) + number + ")";
+    }
+
+    boolean update(JdbcOperations jdbc) {
+        String sql = "update " + table + " set " + column() + " = ? where id = ? and " + column() + " " + allows + " ?";
+        return jdbc.update(sql, number(), values.get(0), number()) == 1;
+    }
+
+    /** The number in the table; empty if there is no row. */
+    List<Long> stored(JdbcOperations jdbc, String lock) {
+        return jdbc.query(
+                "select " + column() + " from " + table + " where id = ?" + lock,
+                (row, index) -> row.getLong(1),
+                values.get(0));
+    }
+}

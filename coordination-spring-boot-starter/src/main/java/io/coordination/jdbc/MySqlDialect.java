@@ -1,0 +1,126 @@
+package io.coordination.jdbc;
+
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
+import org.springframework.jdbc.core.JdbcOperations;
+
+/** MariaDB and MySQL. A write returns no rows there, but one number through {@code last_insert_id}. */
+record MySqlDialect() implements Dialect {
+
+    private static final String CHANGES = TakeRules.changes("", "values($1)");
+
+    /** Continues the last assignment. The number is the token base if the lease is granted and no other ticket waits, and otherwise 0. */
+    private static final String RETURN_TOKEN =
+            " + 0 * last_insert_id(if(owner = values(owner) and next_ticket = 0 and others_wait = 0, token_base, 0))";
+
+    private static final String CHARACTER_SET = "select min(character_set_name) from information_schema.columns"
+            + " where table_schema = coalesce(nullif(?, ''), database()) and table_name = ? and character_set_name is not null";
+
+    @Override
+    public String now() {
+        return "timestampdiff(microsecond, '1970-01-01', utc_timestamp(6))";
+    }
+
+    @Override
+    public @Nullable String characterSet(JdbcOperations jdbc, String table) {
+        int dot = table.indexOf('.');
+        return jdbc.queryForObject(
+                CHARACTER_SET, String.class, table.substring(0, Math.max(0, dot)), table.substring(dot + 1));
+    }
+
+    @Override
+    public Map<String, String> loginTimeouts() {
+        return Map.of("connectTimeout", "10000", "socketTimeout", "10000");
+    }
+
+    @Override
+    public String shortLockTimeout() {
+        return "set session innodb_lock_wait_timeout = 1";
+    }
+
+    /** Some modes change the meaning of the statements. ORACLE includes SIMULTANEOUS_ASSIGNMENT. */
+    @Override
+    public void requireLocks(JdbcOperations jdbc) {
+        String modes = Objects.requireNonNull(jdbc.queryForObject("select @@sql_mode", String.class));
+        for (String unusable : List.of("ORACLE", "SIMULTANEOUS_ASSIGNMENT", "EMPTY_STRING_IS_NULL")) {
+            if (List.of(modes.split(",")).contains(unusable)) {
+                throw new IllegalStateException(
+                        "Locks do not work with the sql_mode " + unusable
+                                + ". Give them a DataSource of their own without it, and name that in coordination.jdbc.data-source.");
+            }
+        }
+    }
+
+    @Override
+    public @Nullable String durabilityWarning(JdbcOperations jdbc) {
+        String flush = jdbc.queryForObject("select @@innodb_flush_log_at_trx_commit", String.class);
+        return "0".equals(flush) || "2".equals(flush)
+                ? "The database may forget a granted lock in a crash, as innodb_flush_log_at_trx_commit is " + flush
+                        + ": two instances can then hold one lock. Set it to 1."
+                : null;
+    }
+
+    @Override
+    public List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims) {
+        boolean isAlone = claims.size() == 1;
+        String row = "(" + rules.row("?, ?, ?, ?, ?, ?", isAlone ? "last_insert_id(" + now() + ")" : now(), "?") + ")";
+        Sql upsert = new Sql("insert into " + rules.table() + " " + rules.columns() + " values ")
+                .addEach(claims, ", ", claim -> new Sql(row, claim.values()))
+                .add(" on duplicate key update " + CHANGES);
+        if (isAlone) {
+            Claim claim = claims.get(0);
+            long tokenBase = lastInsertId(jdbc, upsert.add(RETURN_TOKEN));
+            if (tokenBase != 0) {
+                return List.of(
+                        new LeaseRow(claim.id(), claim.owner(), claim.thread(), tokenBase, claim.lease(), "", 0));
+            }
+        } else {
+            jdbc.update(upsert.text(), upsert.values());
+        }
+        Sql read = new Sql("select " + LeaseRow.columns(now()) + " from " + byId(rules.table()) + " where ")
+                .add(in("id", claims.stream().map(Claim::id).toList()));
+        return query(jdbc, read, LeaseRow::read);
+    }
+
+    /** A scan of a small table would wait for every locked row. */
+    @Override
+    public String byId(String table) {
+        return table + " force index (primary)";
+    }
+
+    @Override
+    public String deleteById(String table) {
+        return "delete " + table + " from " + byId(table);
+    }
+
+    /** An update of a missing row would lock the gap, and two transactions that then insert there would block each other. */
+    @Override
+    public boolean raise(JdbcOperations jdbc, Mark mark) {
+        String upsert = mark.insert("", "last_insert_id(?)")
+                + " on duplicate key update %1$s = if(%1$s %2$s values(%1$s), last_insert_id(values(%1$s)), %1$s + last_insert_id(0))"
+                        .formatted(mark.column(), mark.allows());
+        return lastInsertId(jdbc, new Sql(upsert, mark.values().toArray())) != 0
+                // With useAffectedRows the driver returns nothing if the row had this number already
+                || (mark.allows().equals("<=")
+                        && mark.stored(jdbc, " for update").contains(mark.number()));
+    }
+
+    /** Returns what a statement gave to {@code last_insert_id}; 0 if nothing. */
+    private static long lastInsertId(JdbcOperations jdbc, Sql update) {
+        return Objects.requireNonNull(jdbc.execute(
+                connection -> connection.prepareStatement(update.text(), Statement.RETURN_GENERATED_KEYS),
+                (PreparedStatement statement) -> {
+                    new ArgumentPreparedStatementSetter(update.values()).setValues(statement);
+                    statement.executeUpdate();
+                    try (ResultSet number = statement.getGeneratedKeys()) {
+                        return number.next() ? number.getLong(1) : 0L;
+                    }
+                }));
+    }
+}

@@ -1,0 +1,133 @@
+package io.coordination.jdbc;
+
+import io.coordination.jdbc.Dialect.Commit;
+import java.sql.PreparedStatement;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.PGStatement;
+import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
+import org.springframework.jdbc.core.JdbcOperations;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.RowMapper;
+import org.springframework.util.ClassUtils;
+
+/** PostgreSQL. A batch travels as arrays, so its statement is prepared once for all sizes. */
+record PostgresDialect() implements Dialect {
+
+    private static final boolean HAS_DRIVER =
+            ClassUtils.isPresent("org.postgresql.PGConnection", PostgresDialect.class.getClassLoader());
+
+    private static final String CHANGES = TakeRules.changes("held.", "excluded.$1");
+
+    /** These settings end with the statement's transaction, so they leave nothing behind in a pool or PgBouncer. */
+    private static final String LOCK_TIMEOUT = "set_config('lock_timeout', '500ms', true)";
+
+    /** A plan that was made for a small table is kept while the table grows. And only the index locks rows in the same order everywhere. */
+    private static final String USE_INDEX =
+            ", set_config('enable_seqscan', 'off', true), set_config('enable_bitmapscan', 'off', true)";
+
+    /** A later durable commit writes this one too. */
+    private static final String ASYNCHRONOUS_COMMIT = ", set_config('synchronous_commit', 'off', true)";
+
+    /** The default of MariaDB. PostgreSQL would wait without end. */
+    private static final int LOCK_WAIT_SECONDS = 50;
+
+    @Override
+    public String now() {
+        return "cast(extract(epoch from clock_timestamp()) * 1000000 as bigint)";
+    }
+
+    @Override
+    public @Nullable String characterSet(JdbcOperations jdbc, String table) {
+        return jdbc.queryForObject("select current_setting('server_encoding')", String.class);
+    }
+
+    @Override
+    public Map<String, String> loginTimeouts() {
+        return Map.of("socketTimeout", "10");
+    }
+
+    @Override
+    public void limitLockWait(JdbcTemplate jdbc) {
+        jdbc.setQueryTimeout(LOCK_WAIT_SECONDS);
+    }
+
+    @Override
+    public @Nullable String durabilityWarning(JdbcOperations jdbc) {
+        return "off".equals(jdbc.queryForObject("select current_setting('synchronous_commit')", String.class))
+                ? "PostgreSQL may forget a granted lock in a crash, as synchronous_commit is off: two instances can then hold one lock. Turn it on for the"
+                        + " connections of the locks, for example with a user of their own in coordination.jdbc.data-source."
+                : null;
+    }
+
+    @Override
+    public List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims) {
+        Sql upsert = new Sql(
+                "insert into " + rules.table() + " as held " + rules.columns() + " select "
+                        + rules.row("id, lock_name, lock_key, owner, ticket, thread", now(), "lease")
+                        + " from unnest(cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as bigint[]), cast(? as text[]),"
+                        + " cast(? as bigint[])) as claims(id, lock_name, lock_key, owner, ticket, thread, lease) where (select "
+                        + LOCK_TIMEOUT + ") is not null on conflict (id) do update set " + CHANGES
+                        + " returning " + LeaseRow.columns(now()),
+                texts(claims, Claim::id),
+                texts(claims, Claim::name),
+                texts(claims, Claim::key),
+                texts(claims, Claim::owner),
+                claims.stream().mapToLong(Claim::ticket).toArray(),
+                texts(claims, Claim::thread),
+                claims.stream().mapToLong(Claim::lease).toArray());
+        return jdbc.query(upsert.text(), LeaseRow::read, upsert.values());
+    }
+
+    private static String[] texts(List<Claim> claims, Function<Claim, String> text) {
+        return claims.stream().map(text).toArray(String[]::new);
+    }
+
+    @Override
+    public Sql in(String column, List<String> texts) {
+        return new Sql(column + " = any(cast(? as text[]))", (Object) texts.toArray(String[]::new));
+    }
+
+    /** The settings go before the statement, in the same round trip and transaction. */
+    @Override
+    public int update(JdbcOperations jdbc, Sql sql, Commit commit) {
+        String settings = "select " + LOCK_TIMEOUT + USE_INDEX + (commit == Commit.DURABLE ? "" : ASYNCHRONOUS_COMMIT);
+        return Objects.requireNonNull(jdbc.execute(settings + "; " + sql.text(), (PreparedStatement statement) -> {
+            new ArgumentPreparedStatementSetter(sql.values()).setValues(statement);
+            statement.execute();
+            statement.getMoreResults();
+            return statement.getUpdateCount();
+        }));
+    }
+
+    /** Planned anew each time, for the present size of the table. With {@code prepareThreshold=-1} the driver cannot send settings before a query. */
+    @Override
+    public <T> List<T> query(JdbcOperations jdbc, Sql sql, RowMapper<T> mapper) {
+        return jdbc.query(
+                sql.text(),
+                statement -> {
+                    if (HAS_DRIVER && statement.isWrapperFor(PGStatement.class)) {
+                        statement.unwrap(PGStatement.class).setPrepareThreshold(0);
+                    }
+                    new ArgumentPreparedStatementSetter(sql.values()).setValues(statement);
+                },
+                mapper);
+    }
+
+    /** A statement that fails would end the transaction. */
+    @Override
+    public String unlessPresent() {
+        return " on conflict do nothing";
+    }
+
+    @Override
+    public boolean raise(JdbcOperations jdbc, Mark mark) {
+        String upsert = mark.insert(" as mark", "?")
+                + " on conflict (id) do update set %1$s = excluded.%1$s where mark.%1$s %2$s excluded.%1$s"
+                        .formatted(mark.column(), mark.allows());
+        return jdbc.update(upsert, mark.values().toArray()) == 1;
+    }
+}

@@ -1,0 +1,52 @@
+package io.coordination.jdbc;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Function;
+
+/** The text of a statement and its parameters, built together. */
+final class Sql {
+
+    private final StringBuilder text = new StringBuilder();
+    private final List<Object> values = new ArrayList<>();
+
+    Sql(String start, Object... parameters) {
+        add(start, parameters);
+    }
+
+    /** The unit of all times in our tables. */
+    static long micros(Duration duration) {
+        return duration.toNanos() / 1_000;
+    }
+
+    Sql add(String part, Object... parameters) {
+        text.append(part);
+        values.addAll(Arrays.asList(parameters));
+        return this;
+    }
+
+    Sql add(Sql part) {
+        return add(part.text(), part.values());
+    }
+
+    /** Adds a part for each item, with a separator between them. */
+    <T> Sql addEach(Collection<T> items, String separator, Function<T, Sql> part) {
+        String before = "";
+        for (T item : items) {
+            add(before).add(part.apply(item));
+            before = separator;
+        }
+        return this;
+    }
+
+    String text() {
+        return text.toString();
+    }
+
+    Object[] values() {
+        return values.toArray();
+    }
+}

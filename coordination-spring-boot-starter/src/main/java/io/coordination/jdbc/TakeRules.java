@@ -1,0 +1,71 @@
+package io.coordination.jdbc;
+
+/**
+ * The parts of the statement that takes leases. The rules are the same in every database, and in {@code acquire.lua}:
+ *
+ * <ul>
+ *   <li>The holder extends its lease, and keeps its token.
+ *   <li>A free lock goes to the caller, unless an earlier ticket is next and the lock has been free for less than {@link LeaseRow#RESERVATION}.
+ *   <li>A caller that is refused becomes the next one if no other waits. Otherwise the row says that there is a {@linkplain WaiterRows queue}.
+ *   <li>If the next ticket has missed its reservation, more waiters may be dead. The row then says that the queue is not to be trusted.
+ * </ul>
+ *
+ * @param now SQL for the present time of the database
+ */
+record TakeRules(String table, TableFormat format, String now) {
+
+    private static final String COLUMNS =
+            "id, lock_name, lock_key, owner, ticket, thread, token_base, lease_until, next_owner, next_ticket, others_wait";
+
+    /** The columns of an insert, in brackets. */
+    String columns() {
+        return "(" + COLUMNS + format.lastColumn() + ")";
+    }
+
+    /**
+     * The values of a new row.
+     *
+     * @param claim expressions for the id, name, key, owner, ticket and thread of a {@link Claim}
+     * @param tokenBase an expression whose value is the present time
+     */
+    String row(String claim, String tokenBase, String lease) {
+        return claim + ", " + tokenBase + ", " + now + " + " + lease + ", '', 0, 0" + format.lastValue();
+    }
+
+    /**
+     * The changes of a row that exists. In MySQL an expression sees the assignments before it, and elsewhere it does not. In this order both come to the same. The last one is
+     * that of {@code lease_until}.
+     *
+     * @param held what stands before a column of the stored row
+     * @param asked a column of the new row, with {@code $1} for its name; its token base is the present time
+     */
+    static String changes(String held, String asked) {
+        String mine = "held.owner = asked.owner";
+        String free =
+                "held.lease_until <= asked.token_base and (held.next_ticket = 0 or held.next_ticket >= asked.ticket"
+                        + " or held.lease_until + " + LeaseRow.RESERVATION + " <= asked.token_base)";
+        String granted = "(" + mine + " or " + free + ")";
+        String nextHasMissed = "not (" + mine + ") and held.next_ticket <> 0 and held.next_ticket < asked.ticket";
+        String nextIsDone = "(held.next_owner in ('', asked.owner) or " + nextHasMissed + ")";
+        String becomesNext = "held.next_ticket = 0 and held.others_wait = 0";
+        String changes = "token_base = case when not (" + mine + ") and " + free
+                + " then greatest(held.token_base + 1, asked.token_base) else held.token_base end"
+                + ", ticket = case when " + granted + " then asked.ticket else held.ticket end"
+                + ", thread = case when " + granted + " then asked.thread else held.thread end"
+                + ", others_wait = case when " + granted + " then case when held.others_wait <> 0 and " + nextHasMissed
+                + " then " + LeaseRow.UNLISTED
+                + " else held.others_wait end when held.others_wait = 0 and held.next_owner not in ('', asked.owner) then "
+                + LeaseRow.QUEUED
+                + " else held.others_wait end"
+                + ", next_owner = case when " + granted + " then case when " + nextIsDone
+                + " then '' else held.next_owner end when " + becomesNext
+                + " then asked.owner else held.next_owner end"
+                + ", owner = case when " + granted + " then asked.owner else held.owner end"
+                + ", next_ticket = case when " + granted + " then case when " + nextIsDone
+                + " then 0 else held.next_ticket end when " + becomesNext
+                + " then asked.ticket else held.next_ticket end"
+                + ", lease_until = case when " + granted
+                + " then greatest(held.lease_until, asked.lease_until) else held.lease_until end";
+        return changes.replace("held.", held).replaceAll("asked\\.(\\w+)", asked);
+    }
+}

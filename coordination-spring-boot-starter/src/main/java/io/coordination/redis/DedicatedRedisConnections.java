@@ -1,0 +1,106 @@
+package io.coordination.redis;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.dao.DataAccessException;
+import org.springframework.data.redis.connection.RedisClusterConnection;
+import org.springframework.data.redis.connection.RedisConnection;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.connection.RedisSentinelConnection;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Connections for locks beside those of the application, which may be busy or dead. {@link RedisLeaseStore}, {@link RedisRegistry} and {@link RedisMailbox} share them: with Lettuce one for
+ * renewals and one for all else, and with Jedis a pool. They are opened when needed.
+ *
+ * <p>They are also outside of the caller's transaction, in which Redis answers nothing before the commit: Spring Data Redis finds the connection of a thread by its factory, and no
+ * transaction has one from this factory.
+ *
+ * <p>Threads: any.
+ */
+public final class DedicatedRedisConnections implements RedisConnectionFactory, AutoCloseable {
+
+    private static final boolean HAS_LETTUCE =
+            ClassUtils.isPresent("io.lettuce.core.RedisClient", DedicatedRedisConnections.class.getClassLoader());
+
+    private final RedisConnectionFactory factory;
+
+    /** Null if the factory is the application's. */
+    private final @Nullable DisposableBean ownFactory;
+
+    private final RedisDriver calls;
+    private final RedisDriver renewals;
+
+    /** Takes the settings of the application's factory. */
+    public DedicatedRedisConnections(RedisConnectionFactory application) {
+        this(application, JedisAccess.copy(application));
+    }
+
+    private DedicatedRedisConnections(RedisConnectionFactory application, @Nullable RedisConnectionFactory copy) {
+        this.factory = copy == null ? application : copy;
+        this.ownFactory = (DisposableBean) copy;
+        this.calls = newDriver();
+        this.renewals = newDriver();
+    }
+
+    /** For stores that may be given any factory. Connections that are opened for a plain one end with it. */
+    static DedicatedRedisConnections of(RedisConnectionFactory factory) {
+        return factory instanceof DedicatedRedisConnections dedicated
+                ? dedicated
+                : new DedicatedRedisConnections(factory, null);
+    }
+
+    RedisDriver calls() {
+        return calls;
+    }
+
+    RedisDriver renewals() {
+        return renewals;
+    }
+
+    /** The caller closes it. */
+    RedisDriver newDriver() {
+        return HAS_LETTUCE && factory instanceof LettuceConnectionFactory lettuce
+                ? new LettuceDriver(lettuce)
+                : new TemplateDriver(this);
+    }
+
+    @Override
+    public void close() {
+        calls.close();
+        renewals.close();
+        if (ownFactory != null) {
+            try {
+                ownFactory.destroy();
+            } catch (Exception e) {
+                throw new IllegalStateException("The connections of the locks to Redis could not be closed.", e);
+            }
+        }
+    }
+
+    @Override
+    public RedisConnection getConnection() {
+        return factory.getConnection();
+    }
+
+    @Override
+    public RedisClusterConnection getClusterConnection() {
+        return factory.getClusterConnection();
+    }
+
+    @Override
+    public RedisSentinelConnection getSentinelConnection() {
+        return factory.getSentinelConnection();
+    }
+
+    @Override
+    public boolean getConvertPipelineAndTxResults() {
+        return factory.getConvertPipelineAndTxResults();
+    }
+
+    @Override
+    public @Nullable DataAccessException translateExceptionIfPossible(RuntimeException failure) {
+        return factory.translateExceptionIfPossible(failure);
+    }
+}

@@ -1,0 +1,118 @@
+package io.coordination.redis;
+
+import io.coordination.redis.RedisDriver.Invocation;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.data.redis.connection.RedisClusterConfiguration;
+import org.springframework.data.redis.connection.RedisConnection;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.connection.RedisSentinelConfiguration;
+import org.springframework.data.redis.connection.jedis.JedisClientConfiguration;
+import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
+import org.springframework.util.ClassUtils;
+import redis.clients.jedis.AbstractPipeline;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Response;
+import redis.clients.jedis.UnifiedJedis;
+
+/** What Spring Data Redis cannot do with Jedis. With other clients it does nothing. */
+final class JedisAccess {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+
+    private static final boolean IS_THERE =
+            ClassUtils.isPresent("redis.clients.jedis.Jedis", JedisAccess.class.getClassLoader());
+
+    private JedisAccess() {}
+
+    /** Returns a started factory with the same settings and a pool of its own; null for any other kind of factory. */
+    static @Nullable RedisConnectionFactory copy(RedisConnectionFactory factory) {
+        return IS_THERE ? Native.copy(factory) : null;
+    }
+
+    /** Returns the answers to those invocations that have succeeded in one pipeline of a cluster. */
+    static Map<Invocation, List<?>> pipeline(
+            RedisConnectionFactory factory, Script script, List<Invocation> invocations) {
+        return IS_THERE ? Native.pipeline(factory, script, invocations) : Map.of();
+    }
+
+    /** Closes the socket, which ends a blocked read. */
+    static void disconnect(RedisConnection connection) {
+        if (IS_THERE) {
+            Native.disconnect(connection);
+        }
+    }
+
+    /** A class of its own, as Jedis is optional. */
+    private static final class Native {
+
+        static @Nullable RedisConnectionFactory copy(RedisConnectionFactory factory) {
+            // A subclass may connect in another way
+            if (factory.getClass() != JedisConnectionFactory.class) {
+                return null;
+            }
+            JedisConnectionFactory original = (JedisConnectionFactory) factory;
+            RedisClusterConfiguration cluster = original.getClusterConfiguration();
+            RedisSentinelConfiguration sentinel = original.getSentinelConfiguration();
+            JedisClientConfiguration client = original.getClientConfiguration();
+            JedisConnectionFactory copy = cluster != null
+                    ? new JedisConnectionFactory(cluster, client)
+                    : sentinel != null
+                            ? new JedisConnectionFactory(sentinel, client)
+                            : new JedisConnectionFactory(
+                                    Objects.requireNonNull(original.getStandaloneConfiguration()), client);
+            // Since Spring Data Redis 4.1. The unified client hides the socket of a subscription.
+            BeanWrapper properties = new BeanWrapperImpl(copy);
+            if (cluster == null && properties.isWritableProperty("useUnifiedJedis")) {
+                properties.setPropertyValue("useUnifiedJedis", false);
+            }
+            try {
+                copy.afterPropertiesSet();
+                copy.start();
+                return copy;
+            } catch (RuntimeException unavailable) {
+                log.warn(
+                        "Locks use the connection pool of the application, as Jedis could not start one of their own: {}",
+                        unavailable.toString());
+                return null;
+            }
+        }
+
+        static Map<Invocation, List<?>> pipeline(
+                RedisConnectionFactory factory, Script script, List<Invocation> invocations) {
+            Map<Invocation, Response<Object>> responses = new HashMap<>();
+            try (RedisConnection connection = factory.getConnection()) {
+                if (connection.getNativeConnection() instanceof UnifiedJedis cluster) {
+                    try (AbstractPipeline pipeline = cluster.pipelined()) {
+                        invocations.forEach(each -> responses.put(
+                                each, pipeline.evalsha(script.text().getSha1(), each.keys(), each.arguments())));
+                    }
+                }
+            } catch (RuntimeException failure) {
+                log.debug("A pipeline has failed. What it has not answered is sent alone.", failure);
+            }
+            Map<Invocation, List<?>> answers = new HashMap<>();
+            responses.forEach((invocation, response) -> {
+                try {
+                    answers.put(invocation, (List<?>) response.get());
+                } catch (RuntimeException failure) {
+                    log.trace("A script in a pipeline has failed, and is sent alone.", failure);
+                }
+            });
+            return answers;
+        }
+
+        static void disconnect(RedisConnection connection) {
+            if (connection.getNativeConnection() instanceof Jedis jedis) {
+                jedis.disconnect();
+            }
+        }
+    }
+}

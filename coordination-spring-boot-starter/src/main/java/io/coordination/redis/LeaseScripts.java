@@ -1,0 +1,233 @@
+package io.coordination.redis;
+
+import io.coordination.lock.AcquireAnswer;
+import io.coordination.lock.LeaseBatches;
+import io.coordination.lock.LeaseRelease;
+import io.coordination.lock.LeaseRequest;
+import io.coordination.lock.LockStatus;
+import io.coordination.lock.ReleaseAnswer;
+import io.coordination.lock.RenewAnswer;
+import io.coordination.lock.Resource;
+import io.coordination.lock.SharedWakeUps;
+import io.coordination.lock.Ticket;
+import io.coordination.redis.RedisDriver.Invocation;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.InvalidDataAccessApiUsageException;
+
+/** Takes, renews and releases many leases in one script. In a cluster, where a script can use one key only, the scripts of all locks share a round trip. */
+final class LeaseScripts implements LeaseBatches {
+
+    /** Redis answers no other client during a script. So many locks take it about two milliseconds. */
+    private static final int LOCKS_IN_A_SCRIPT = 250;
+
+    private static final Script ACQUIRE = Script.read("batch", "acquire");
+    private static final Script RENEW = Script.read("batch", "renew");
+    private static final Script RELEASE = Script.read("batch", "release");
+    private static final Script FREE = Script.read("batch", "free");
+    private static final Script REACQUIRE = Script.read("reacquire");
+
+    private static final ReleaseAnswer RELEASED = new ReleaseAnswer.Released();
+
+    private final DedicatedRedisConnections connections;
+    private final String prefix;
+    private final String channel;
+    private final int replicas;
+
+    /** Null if no replica is waited for. */
+    private final @Nullable RedisDriver replicated;
+
+    /** @param channel of the wake-ups */
+    LeaseScripts(DedicatedRedisConnections connections, String prefix, String channel, int replicas) {
+        this.channel = channel;
+        this.connections = connections;
+        this.prefix = prefix;
+        this.replicas = replicas;
+        this.replicated = replicas > 0 ? connections.newDriver() : null;
+    }
+
+    @Override
+    public List<CompletableFuture<AcquireAnswer>> acquire(List<LeaseRequest> requests) {
+        List<Invocation> invocations = invocations(
+                requests,
+                LeaseRequest::resource,
+                request -> List.of(
+                        request.ticket().toString(),
+                        request.holder().thread(),
+                        micros(request.lease()),
+                        wakeUp(request.resource())));
+        if (replicated == null) {
+            return answers(
+                    requests, invocations, connections.calls().run(ACQUIRE, invocations), LeaseScripts::acquired);
+        }
+        RedisDriver.Replicated result = replicated.runAndAwaitReplicas(ACQUIRE, invocations, replicas);
+        List<CompletableFuture<AcquireAnswer>> answers =
+                answers(requests, invocations, result.answers(), LeaseScripts::acquired);
+        return result.replicas() >= replicas ? answers : withoutGrants(requests, answers, result.replicas());
+    }
+
+    private static AcquireAnswer acquired(LeaseRequest request, Object answer) {
+        if (answer instanceof Long base) {
+            return new AcquireAnswer.Granted(Math.abs(base), request.sentAt(), base < 0);
+        }
+        List<?> busy = (List<?>) answer;
+        Duration askAgain = Duration.of((Long) busy.get(0), ChronoUnit.MICROS);
+        if (busy.size() == 1) {
+            return new AcquireAnswer.Busy(askAgain, null);
+        }
+        String holder = String.valueOf(busy.get(1));
+        return new AcquireAnswer.Busy(
+                askAgain, holder + " (" + busy.get(2) + ")", LockStatus.Elsewhere.read(holder, (Long) busy.get(3)));
+    }
+
+    /** Releases the leases that too few replicas know of, and fails their requests. */
+    private List<CompletableFuture<AcquireAnswer>> withoutGrants(
+            List<LeaseRequest> requests, List<CompletableFuture<AcquireAnswer>> answers, long reached) {
+        List<CompletableFuture<AcquireAnswer>> rest = new ArrayList<>(answers);
+        List<LeaseRelease> releases = new ArrayList<>();
+        for (int i = 0; i < requests.size(); i++) {
+            LeaseRequest request = requests.get(i);
+            if (answers.get(i)
+                    .handle((answer, failure) -> answer instanceof AcquireAnswer.Granted)
+                    .join()) {
+                releases.add(new LeaseRelease(request.resource(), request.ticket()));
+                rest.set(
+                        i,
+                        CompletableFuture.failedFuture(new IllegalStateException("Only " + reached + " of " + replicas
+                                + " replicas know of the lease on " + request.resource()
+                                + ", which was given back. See coordination.redis.wait-replicas.")));
+            }
+        }
+        release(releases).forEach(RedisDriver::await);
+        return rest;
+    }
+
+    AcquireAnswer.@Nullable Granted reacquire(Ticket released, LeaseRequest request) {
+        if (replicated != null) {
+            return null;
+        }
+        long base = (Long) REACQUIRE
+                .run(
+                        connections.calls(),
+                        List.of(key(request.resource())),
+                        released.toString(),
+                        request.ticket().toString(),
+                        request.holder().thread(),
+                        micros(request.lease()))
+                .get(0);
+        return base == 0 ? null : new AcquireAnswer.Granted(base, request.sentAt(), false);
+    }
+
+    @Override
+    public List<CompletableFuture<RenewAnswer>> renew(List<LeaseRequest> requests) {
+        List<Invocation> invocations = invocations(
+                requests,
+                LeaseRequest::resource,
+                request -> List.of(request.ticket().toString(), micros(request.lease())));
+        return answers(
+                requests,
+                invocations,
+                connections.renewals().run(RENEW, invocations),
+                (request, answer) -> answer.equals(0L)
+                        ? new RenewAnswer.NotHeld()
+                        : new RenewAnswer.Renewed(request.sentAt(), answer.equals(2L)));
+    }
+
+    @Override
+    public List<CompletableFuture<ReleaseAnswer>> release(List<LeaseRelease> releases) {
+        List<Invocation> invocations = invocations(
+                releases,
+                LeaseRelease::resource,
+                release -> List.of(release.ticket().toString(), wakeUp(release.resource())));
+        return answers(
+                releases, invocations, connections.calls().run(RELEASE, invocations), (release, answer) -> RELEASED);
+    }
+
+    /** A lock that cannot be read counts as held, unless none can be. */
+    List<Resource> free(List<Resource> awaited) {
+        List<Invocation> invocations = invocations(awaited, Function.identity(), resource -> List.of());
+        List<CompletableFuture<Boolean>> answers = answers(
+                awaited,
+                invocations,
+                connections.calls().run(FREE, invocations),
+                (resource, answer) -> answer.equals(1L));
+        List<Resource> free = IntStream.range(0, awaited.size())
+                .filter(i -> answers.get(i).exceptionally(failure -> false).join())
+                .mapToObj(awaited::get)
+                .toList();
+        if (answers.stream().allMatch(CompletableFuture::isCompletedExceptionally)) {
+            answers.forEach(RedisDriver::await);
+        }
+        return free;
+    }
+
+    /** Fails if Redis does not answer, and needs no other rights than locks. */
+    void ping() {
+        Object unused = FREE.run(connections.calls(), List.of());
+    }
+
+    void close() {
+        if (replicated != null) {
+            replicated.close();
+        }
+    }
+
+    private <R> List<Invocation> invocations(
+            List<R> requests, Function<R, Resource> resource, Function<R, List<String>> arguments) {
+        int size = connections.calls().isCluster() ? 1 : LOCKS_IN_A_SCRIPT;
+        List<Invocation> invocations = new ArrayList<>();
+        for (int from = 0; from < requests.size(); from += size) {
+            Invocation invocation = new Invocation(new ArrayList<>(), new ArrayList<>(List.of(channel)));
+            for (R request : requests.subList(from, Math.min(requests.size(), from + size))) {
+                invocation.keys().add(key(resource.apply(request)));
+                invocation.arguments().addAll(arguments.apply(request));
+            }
+            invocations.add(invocation);
+        }
+        return invocations;
+    }
+
+    /** Gives each request its part of the answer of its script. */
+    private static <R, A> List<CompletableFuture<A>> answers(
+            List<R> requests,
+            List<Invocation> invocations,
+            List<CompletableFuture<List<?>>> results,
+            BiFunction<R, Object, A> read) {
+        List<CompletableFuture<A>> answers = new ArrayList<>(requests.size());
+        for (int i = 0; i < invocations.size(); i++) {
+            List<String> keys = invocations.get(i).keys();
+            for (int place = 0; place < keys.size(); place++) {
+                int index = place;
+                R request = requests.get(answers.size());
+                answers.add(results.get(i).thenApply(all -> {
+                    if (all.get(index) instanceof String error) {
+                        throw new InvalidDataAccessApiUsageException(
+                                "Redis has refused a command on " + keys.get(index) + ": " + error);
+                    }
+                    return read.apply(request, all.get(index));
+                }));
+            }
+        }
+        return answers;
+    }
+
+    /** The length of the name separates it from the key, whatever they contain. */
+    private String key(Resource resource) {
+        return prefix + ":lock:" + resource.name().length() + ":" + resource.name() + ":" + resource.key();
+    }
+
+    private static String wakeUp(Resource resource) {
+        return SharedWakeUps.text(SharedWakeUps.EVERYBODY, resource);
+    }
+
+    private static String micros(Duration duration) {
+        return Long.toString(duration.toNanos() / 1_000);
+    }
+}

@@ -1,0 +1,253 @@
+package io.coordination.redis;
+
+import io.coordination.redis.LettuceConnector.Open;
+import io.coordination.redis.RedisDriver.Invocation;
+import io.lettuce.core.RedisCommandExecutionException;
+import io.lettuce.core.RedisNoScriptException;
+import io.lettuce.core.ScriptOutputType;
+import io.lettuce.core.cluster.api.async.RedisAdvancedClusterAsyncCommands;
+import io.lettuce.core.pubsub.RedisPubSubAdapter;
+import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Properties;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.QueryTimeoutException;
+import org.springframework.data.redis.RedisSystemException;
+import org.springframework.data.redis.connection.convert.Converters;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+
+/** One connection of Lettuce. It is replaced when it goes silent, which Lettuce itself never notices. */
+final class LettuceDriver implements RedisDriver {
+
+    /** After this time the answers of a slow server of a cluster no longer keep the next batch waiting. */
+    private static final Duration WAIT_FOR_ALL_SERVERS = Duration.ofMillis(250);
+
+    private static final Duration REPLICATION = Duration.ofSeconds(1);
+
+    private final LettuceConnectionFactory factory;
+    private final LettuceConnector connector;
+
+    /** Null before the first call, and after a failure. */
+    private final AtomicReference<@Nullable CompletableFuture<Open>> current = new AtomicReference<>();
+
+    private final ReentrantLock opening = new ReentrantLock();
+
+    LettuceDriver(LettuceConnectionFactory factory) {
+        this.factory = factory;
+        this.connector = new LettuceConnector(factory);
+    }
+
+    @Override
+    public boolean isCluster() {
+        return connector.isCluster();
+    }
+
+    @Override
+    public List<CompletableFuture<List<?>>> run(Script script, List<Invocation> invocations) {
+        return run(open(), script, invocations);
+    }
+
+    private List<CompletableFuture<List<?>>> run(Open open, Script script, List<Invocation> invocations) {
+        List<CompletableFuture<List<Object>>> sent =
+                invocations.stream().map(each -> send(open, script, each)).toList();
+        Duration wait = isCluster() ? WAIT_FOR_ALL_SERVERS : TIMEOUT;
+        if (!areDoneWithin(wait, sent)) {
+            for (CompletableFuture<?> answer : sent) {
+                Object unused = answer.orTimeout(TIMEOUT.minus(wait).toMillis(), TimeUnit.MILLISECONDS);
+            }
+        }
+        return sent.stream()
+                .map(answer -> checked(open, answer).<List<?>>thenApply(LettuceDriver::decoded))
+                .toList();
+    }
+
+    private static CompletableFuture<List<Object>> send(Open open, Script script, Invocation invocation) {
+        byte[][] keys = encoded(invocation.keys());
+        byte[][] arguments = encoded(invocation.arguments());
+        return open.commands()
+                .<List<Object>>evalsha(script.text().getSha1(), ScriptOutputType.MULTI, keys, arguments)
+                .toCompletableFuture()
+                .exceptionallyCompose(failure -> failure instanceof RedisNoScriptException
+                        ? open.commands()
+                                .eval(script.text().getScriptAsString(), ScriptOutputType.MULTI, keys, arguments)
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    private static boolean areDoneWithin(Duration wait, List<? extends CompletableFuture<?>> answers) {
+        try {
+            CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+                    .get(wait.toNanos(), TimeUnit.NANOSECONDS);
+            return true;
+        } catch (ExecutionException toldByItsFuture) {
+            return true;
+        } catch (TimeoutException late) {
+            return false;
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new RedisSystemException("Interrupted while Redis was to answer.", interrupted);
+        }
+    }
+
+    @Override
+    public List<Properties> info(String section) {
+        Open open = open();
+        Stream<? extends CompletionStage<String>> answers =
+                open.commands() instanceof RedisAdvancedClusterAsyncCommands<byte[], byte[]> cluster
+                        ? cluster.upstream().commands().info(section).stream()
+                        : Stream.of(open.commands().info(section));
+        return answers.map(answer -> Converters.toProperties(await(open, answer)))
+                .toList();
+    }
+
+    @Override
+    public Replicated runAndAwaitReplicas(Script script, List<Invocation> invocations, int replicas) {
+        if (isCluster()) {
+            throw RedisDriver.withoutReplicas();
+        }
+        // Redis counts the replicas that have the writes of one connection
+        Open open = open();
+        List<CompletableFuture<List<?>>> answers = run(open, script, invocations);
+        return new Replicated(
+                answers, await(open, open.commands().waitForReplication(replicas, REPLICATION.toMillis())));
+    }
+
+    @Override
+    public Listening listen(String channel, Consumer<String> receiver) {
+        StatefulRedisPubSubConnection<byte[], byte[]> connection = translated(connector.connectToSubscribe());
+        Listening listening = new Listening() {
+            @Override
+            public void ping() {
+                Object unused = translated(withTimeout(connection.async().ping()));
+            }
+
+            @Override
+            public void close() {
+                Object unused = connection.closeAsync();
+            }
+        };
+        connection.addListener(new RedisPubSubAdapter<>() {
+            @Override
+            public void message(byte[] from, byte[] message) {
+                receiver.accept(new String(message, StandardCharsets.UTF_8));
+            }
+        });
+        try {
+            Object unused = translated(withTimeout(connection.async().subscribe(encoded(List.of(channel))))
+                    .thenApply(done -> true));
+            return listening;
+        } catch (RuntimeException refused) {
+            listening.close();
+            throw refused;
+        }
+    }
+
+    @Override
+    public void close() {
+        CompletableFuture<Open> last = current.getAndSet(null);
+        if (last != null) {
+            Object unused = last.thenAccept(Open::close);
+        }
+    }
+
+    /** Callers that come meanwhile share one attempt to connect. */
+    private Open open() {
+        CompletableFuture<Open> attempt;
+        opening.lock();
+        try {
+            attempt = current.get();
+            if (attempt == null
+                    || attempt.isCompletedExceptionally()
+                    || (attempt.isDone() && !attempt.join().connection().isOpen())) {
+                close();
+                attempt = connector.connect();
+                current.set(attempt);
+            }
+        } finally {
+            opening.unlock();
+        }
+        return translated(attempt);
+    }
+
+    private <T> T await(Open open, CompletionStage<T> answer) {
+        return RedisDriver.await(checked(open, withTimeout(answer)));
+    }
+
+    /** Gives the connection up after any failure but an answer of a master. */
+    private <T> CompletableFuture<T> checked(Open open, CompletableFuture<T> answer) {
+        return answer.exceptionally(wrapped -> {
+            Throwable failure = cause(wrapped);
+            if (!(failure instanceof RedisCommandExecutionException)
+                    || String.valueOf(failure.getMessage()).contains("READONLY")) {
+                giveUp(open);
+            }
+            throw translated(failure);
+        });
+    }
+
+    private void giveUp(Open failed) {
+        CompletableFuture<Open> attempt = current.get();
+        if (attempt != null
+                && !attempt.isCompletedExceptionally()
+                && attempt.getNow(null) == failed
+                && current.compareAndSet(attempt, null)) {
+            failed.close();
+            connector.refreshTopology();
+        }
+    }
+
+    private <T> T translated(CompletableFuture<T> answer) {
+        try {
+            return answer.join();
+        } catch (CompletionException | CancellationException failure) {
+            throw translated(cause(failure));
+        }
+    }
+
+    private RuntimeException translated(Throwable failure) {
+        if (failure instanceof TimeoutException) {
+            return new QueryTimeoutException("Redis has not answered within " + TIMEOUT.toSeconds() + " s.", failure);
+        }
+        RuntimeException known =
+                failure instanceof RuntimeException thrown ? factory.translateExceptionIfPossible(thrown) : null;
+        return known != null ? known : new RedisSystemException("Redis has failed: " + failure, failure);
+    }
+
+    private static Throwable cause(Throwable failure) {
+        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+    }
+
+    private static <T> CompletableFuture<T> withTimeout(CompletionStage<T> answer) {
+        return answer.toCompletableFuture()
+                .thenApply(Function.identity())
+                .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private static byte[][] encoded(List<String> texts) {
+        byte[][] bytes = new byte[texts.size()][];
+        Arrays.setAll(bytes, i -> texts.get(i).getBytes(StandardCharsets.UTF_8));
+        return bytes;
+    }
+
+    private static List<?> decoded(List<?> answer) {
+        return answer.stream()
+                .map(each -> each instanceof byte[] text
+                        ? new String(text, StandardCharsets.UTF_8)
+                        : each instanceof List<?> list ? decoded(list) : each)
+                .toList();
+    }
+}

@@ -1,0 +1,99 @@
+package io.coordination.redis;
+
+import io.coordination.redis.RedisDriver.Invocation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.springframework.data.redis.connection.RedisClusterConnection;
+import org.springframework.data.redis.connection.RedisConnection;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.core.RedisCallback;
+import org.springframework.data.redis.core.StringRedisTemplate;
+
+/** Any client of Spring Data Redis, with its own timeouts and its own way to replace connections. Jedis does both by default. */
+final class TemplateDriver implements RedisDriver {
+
+    private final RedisConnectionFactory connections;
+    private final StringRedisTemplate redis;
+    private volatile @Nullable Boolean isCluster;
+
+    TemplateDriver(RedisConnectionFactory connections) {
+        this.connections = connections;
+        this.redis = new StringRedisTemplate(connections);
+        // Saves a proxy for each call
+        this.redis.setExposeConnection(true);
+    }
+
+    @Override
+    public boolean isCluster() {
+        Boolean known = isCluster;
+        if (known == null) {
+            try (RedisConnection connection = connections.getConnection()) {
+                known = connection instanceof RedisClusterConnection;
+            }
+            isCluster = known;
+        }
+        return known;
+    }
+
+    /** What a pipeline has not answered is sent alone, which loads the script and follows a slot that has moved. */
+    @Override
+    public List<CompletableFuture<List<?>>> run(Script script, List<Invocation> invocations) {
+        Map<Invocation, List<?>> pipelined = invocations.size() > 1 && isCluster()
+                ? JedisAccess.pipeline(connections, script, invocations)
+                : Map.of();
+        List<CompletableFuture<List<?>>> answers = new ArrayList<>();
+        RuntimeException failure = null;
+        for (Invocation invocation : invocations) {
+            List<?> answer = pipelined.get(invocation);
+            if (answer == null && failure == null) {
+                try {
+                    answer = redis.execute(
+                            script.text(),
+                            invocation.keys(),
+                            invocation.arguments().toArray());
+                } catch (RuntimeException failed) {
+                    // Each further attempt could take a timeout
+                    failure = failed;
+                }
+            }
+            answers.add(
+                    answer != null
+                            ? CompletableFuture.completedFuture(answer)
+                            : CompletableFuture.failedFuture(
+                                    Objects.requireNonNull(failure, "A script always has an answer.")));
+        }
+        return answers;
+    }
+
+    /** In a cluster, each name begins with the address of its server and a dot. */
+    @Override
+    public List<Properties> info(String section) {
+        @Nullable
+        Properties all = redis.execute((RedisCallback<Properties>)
+                connection -> connection.serverCommands().info(section));
+        Map<String, Properties> byServer = new HashMap<>();
+        for (String name : all == null ? Set.<String>of() : all.stringPropertyNames()) {
+            int dot = name.lastIndexOf('.');
+            byServer.computeIfAbsent(name.substring(0, dot + 1), server -> new Properties())
+                    .setProperty(
+                            name.substring(dot + 1), Objects.requireNonNull(all).getProperty(name));
+        }
+        return List.copyOf(byServer.values());
+    }
+
+    @Override
+    public Listening listen(String channel, Consumer<String> receiver) {
+        return TemplateSubscription.begin(connections.getConnection(), channel, receiver);
+    }
+
+    @Override
+    public void close() {}
+}

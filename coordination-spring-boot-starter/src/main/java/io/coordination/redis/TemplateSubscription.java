@@ -1,0 +1,111 @@
+package io.coordination.redis;
+
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.dao.QueryTimeoutException;
+import org.springframework.data.redis.connection.Message;
+import org.springframework.data.redis.connection.MessageListener;
+import org.springframework.data.redis.connection.RedisConnection;
+import org.springframework.data.redis.connection.SubscriptionListener;
+
+/** A subscription through Spring Data Redis. Jedis blocks a thread for as long as it lasts. */
+final class TemplateSubscription implements RedisDriver.Listening, MessageListener, SubscriptionListener {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+
+    private final RedisConnection connection;
+    private final byte[] channel;
+    private final Consumer<String> receiver;
+    private final Thread thread = new Thread(this::subscribe, "coordination-redis-subscription");
+    private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
+    private volatile CompletableFuture<Boolean> confirmed = new CompletableFuture<>();
+
+    private TemplateSubscription(RedisConnection connection, String channel, Consumer<String> receiver) {
+        this.connection = connection;
+        this.channel = channel.getBytes(StandardCharsets.UTF_8);
+        this.receiver = receiver;
+    }
+
+    /** Returns when Redis has confirmed it. */
+    static TemplateSubscription begin(RedisConnection connection, String channel, Consumer<String> receiver) {
+        TemplateSubscription subscription = new TemplateSubscription(connection, channel, receiver);
+        subscription.thread.setDaemon(true);
+        subscription.thread.start();
+        subscription.awaitConfirmation();
+        return subscription;
+    }
+
+    private void subscribe() {
+        try (connection) {
+            connection.subscribe(this, channel);
+            // Jedis returns when the subscription has ended, and Lettuce at once
+            if (connection.isSubscribed()) {
+                closed.join();
+            }
+        } catch (RuntimeException failure) {
+            confirmed.completeExceptionally(failure);
+        } finally {
+            closed.complete(true);
+        }
+    }
+
+    /** Spring Data Redis has no ping for a subscription, but Redis confirms a repeated one. */
+    @Override
+    public void ping() {
+        var subscription = connection.getSubscription();
+        if (subscription == null || closed.isDone()) {
+            throw new DataAccessResourceFailureException("The connection to Redis was cut.");
+        }
+        confirmed = new CompletableFuture<>();
+        subscription.subscribe(channel);
+        awaitConfirmation();
+    }
+
+    private void awaitConfirmation() {
+        if (!RedisDriver.await(
+                confirmed.completeOnTimeout(false, RedisDriver.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))) {
+            // A silent server would not confirm the end either
+            close();
+            JedisAccess.disconnect(connection);
+            throw new QueryTimeoutException("Redis has not answered within " + RedisDriver.TIMEOUT.toSeconds() + " s.");
+        }
+    }
+
+    /** The subscription may begin after {@link #close}. Jedis calls this on the subscribing thread. Lettuce calls it on its own, which must not wait for itself. */
+    @Override
+    public void onChannelSubscribed(byte[] subscribed, long count) {
+        confirmed.complete(true);
+        if (closed.isDone() && Thread.currentThread() == thread) {
+            unsubscribe();
+        }
+    }
+
+    @Override
+    public void onMessage(Message message, byte @Nullable [] pattern) {
+        receiver.accept(new String(message.getBody(), StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public void close() {
+        if (closed.complete(true)) {
+            unsubscribe();
+        }
+    }
+
+    private void unsubscribe() {
+        try {
+            var subscription = connection.getSubscription();
+            if (subscription != null) {
+                subscription.close();
+            }
+        } catch (RuntimeException e) {
+            log.debug("Unsubscribing from Redis failed", e);
+        }
+    }
+}

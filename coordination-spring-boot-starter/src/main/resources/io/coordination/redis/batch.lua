@@ -1,0 +1,43 @@
+-- Goes before the scripts that take a batch. KEYS: locks. ARGV: the channel of wake-ups, then the same number of arguments for each lock.
+local time = redis.call('TIME')
+local now = time[1] * 1000000 + time[2]
+
+local function text(number) return string.format('%d', number) end
+
+-- A lock is kept for a day after its end, so that tokens go on from it
+local function millisToKeep(ends) return text(math.max(0, ends - now) / 1000 + 86400000) end
+
+local function process(ticket) return string.match(ticket, '^(.*)@') or '' end
+
+local function micros(ticket) return tonumber(string.match(ticket, '@(-?%d+)$') or 0) end
+
+-- The field 'queue' has a line for each ticket that waits besides the next one
+local function without(queue, ticket)
+  local from, to = string.find('\n' .. queue, '\n' .. ticket .. '\n', 1, true)
+  if not from then return queue end
+  return string.sub(queue, 1, from - 1) .. string.sub(queue, to)
+end
+
+local function store(lock, next, others, queue)
+  redis.call('HSET', lock, 'next', next, 'next-ticket', text(micros(next)), 'others', others)
+  if queue == '' then redis.call('HDEL', lock, 'queue') else redis.call('HSET', lock, 'queue', queue) end
+end
+
+-- The empty process means all. Without the right to the channel, waiters poll.
+local function wake(to, wakeUp) redis.pcall('PUBLISH', ARGV[1], to .. wakeUp) end
+
+-- Returns the answer for each lock, or the text of its error
+local function each(width, step)
+  local answers = {}
+  for i = 1, #KEYS do
+    local first = 2 + (i - 1) * width
+    local isDone, answer = pcall(step, KEYS[i], unpack(ARGV, first, first + width - 1))
+    if not isDone then
+      answer = type(answer) == 'table' and answer.err or tostring(answer)
+      -- A replica refuses all of them, and the client has to connect again
+      if string.find(answer, 'READONLY', 1, true) then return redis.error_reply(answer) end
+    end
+    answers[i] = answer
+  end
+  return answers
+end
