@@ -22,7 +22,7 @@ class FileCyclesTests {
             "ConnectionsBuilder PublishedConnections",
             "DistributedLockManager LockManagerBuilder StripedLockManager",
             "PeerChannel PeerChannelBuilder",
-            "PeerLeaseStore PeerLeaseStoreBuilder WarmUp",
+            "PeerLeaseStore PeerLeaseStoreBuilder",
             "PeerSynchronizer SynchronizerBuilder TransactionalSynchronizer",
             "StateDefinition StateDefinitionBuilder",
             "Transition TransitionBuilder TransitionContext",

@@ -96,9 +96,6 @@ public final class CoordinatorBuilder {
     }
 
     public InstanceCoordinator build() {
-        if (channel != null && !groups.isEmpty()) {
-            WarmUp.once();
-        }
         return new LeaseCoordinator(
                 new Participant(self, locks, channel, clock, load, time), groups, scheduler, callbacks, observers);
     }

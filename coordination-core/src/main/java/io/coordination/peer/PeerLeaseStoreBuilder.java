@@ -107,7 +107,6 @@ public final class PeerLeaseStoreBuilder {
     public PeerLeaseStore build() {
         PeerLeaseStore store = new PeerLeaseStore(this);
         if (channel != null) {
-            WarmUp.once();
             channel.receive(LEASES, (from, body) -> store.receive(PeerWire.decode(from, self.nodeId(), body)));
         }
         return store;
