@@ -106,7 +106,8 @@ final class Claim {
         return disowned;
     }
 
-    void release(@Nullable String next, Moment now) {
+    /** Returns the stamp of its {@code Free}. */
+    Moment release(@Nullable String next, Moment now) {
         onEnd.accept(this);
         over = true;
         replies.released();
@@ -114,6 +115,7 @@ final class Claim {
         for (Vote vote : votes) {
             requests.send(vote.voter, new Free(resource, stamp, next));
         }
+        return stamp;
     }
 
     // ---- from the voters: the requester has checked that the claim is not over

@@ -9,6 +9,7 @@ import io.coordination.lock.RenewAnswer;
 import io.coordination.lock.Resource;
 import io.coordination.lock.Ticket;
 import io.coordination.lock.WakeUps;
+import io.coordination.peer.PeerMessage.Free;
 import io.coordination.runtime.EffectQueue;
 import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
@@ -23,6 +24,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,7 +44,7 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
     private final long fingerprint;
     private final TimeSource time;
     private final Alarm alarm;
-    private final Consumer<? super Envelope> network;
+    private final Predicate<Envelope> network;
     private final List<Consumer<? super Resource>> listeners = new CopyOnWriteArrayList<>();
     private final ReentrantLock lock = new ReentrantLock();
     private final PeerNode node;
@@ -93,11 +95,16 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
         }
     }
 
+    /**
+     * Answers when a majority of the voters has confirmed the release, when no majority can confirm it, or after 800 ms. The answer is always {@code
+     * Released}. A repeat would not help: a voter that missed the release asks this process as soon as another one wants the resource.
+     */
     @Override
     public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
-        step(now -> node.release(resource, ticket, null, now));
-        // If this is lost on the way, voters ask as soon as another process wants the resource.
-        reply.accept(new ReleaseAnswer.Released());
+        Runnable released = () -> reply.accept(new ReleaseAnswer.Released());
+        if (!step(now -> node.release(resource, ticket, null, () -> effects.add(released), now))) {
+            released.run();
+        }
     }
 
     @Override
@@ -141,7 +148,10 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
     /** Sends nothing any more. Its leases run out. */
     @Override
     public void close() {
-        locked(() -> closed = true);
+        step(now -> {
+            closed = true;
+            node.requester().confirmations.finishAll();
+        });
         alarm.close();
     }
 
@@ -191,7 +201,13 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
         if (to.equals(self.nodeId())) {
             toSelf.add(envelope);
         } else {
-            effects.add(() -> network.accept(envelope));
+            effects.add(() -> transmit(envelope));
+        }
+    }
+
+    private void transmit(Envelope envelope) {
+        if (!network.test(envelope) && envelope.message() instanceof Free free) {
+            step(now -> node.requester().confirmations.notSent(envelope.to(), free.stamp()));
         }
     }
 

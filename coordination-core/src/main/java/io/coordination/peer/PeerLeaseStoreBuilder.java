@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a {@link PeerLeaseStore}. Not safe for several threads. */
@@ -22,7 +23,10 @@ public final class PeerLeaseStoreBuilder {
     final PeerGroup group;
     final TimeSource time;
     final Scheduler scheduler;
-    final Consumer<? super Envelope> network;
+
+    /** Returns false if it knows that the message is lost. */
+    final Predicate<Envelope> network;
+
     HybridClock clock = new HybridClock();
     PeerTimes times;
 
@@ -39,23 +43,35 @@ public final class PeerLeaseStoreBuilder {
      */
     public PeerLeaseStoreBuilder(
             ProcessId self, PeerGroup group, TimeSource time, Scheduler scheduler, Consumer<? super Envelope> network) {
+        this(takingAll(Objects.requireNonNull(network, "network")), self, group, time, scheduler);
+    }
+
+    private PeerLeaseStoreBuilder(
+            Predicate<Envelope> network, ProcessId self, PeerGroup group, TimeSource time, Scheduler scheduler) {
         this.self = Objects.requireNonNull(self, "self");
         this.group = Objects.requireNonNull(group, "group");
         this.time = Objects.requireNonNull(time, "time");
         this.scheduler = Objects.requireNonNull(scheduler, "scheduler");
-        this.network = Objects.requireNonNull(network, "network");
+        this.network = network;
         this.times = PeerTimes.of(group);
+    }
+
+    private static Predicate<Envelope> takingAll(Consumer<? super Envelope> network) {
+        return envelope -> {
+            network.accept(envelope);
+            return true;
+        };
     }
 
     /** Returns a builder for a process that talks to the others over a channel. The scheduler is not closed with the store. */
     public static PeerLeaseStoreBuilder over(
             Channel channel, ProcessId self, PeerGroup group, TimeSource time, Scheduler scheduler) {
         PeerLeaseStoreBuilder builder = new PeerLeaseStoreBuilder(
+                envelope -> channel.send(envelope.to(), Lane.CONTROL, LEASES, PeerWire.encode(envelope)),
                 self,
                 group,
                 time,
-                scheduler,
-                envelope -> channel.send(envelope.to(), Lane.CONTROL, LEASES, PeerWire.encode(envelope)));
+                scheduler);
         builder.channel = channel;
         return builder;
     }

@@ -33,6 +33,11 @@ public sealed interface PeerMessage {
         Moment echo();
 
         Standing standing();
+
+        /** {@return whether this only confirms the {@link Free} whose stamp it echoes} */
+        default boolean confirmsFree() {
+            return false;
+        }
     }
 
     /**
@@ -75,8 +80,23 @@ public sealed interface PeerMessage {
             boolean behindEarlier)
             implements OfVoter {}
 
-    /** The base is not above the floor. Ask again with a higher base and the same ticket. */
-    record Stale(Resource resource, Moment echo, Standing standing) implements OfVoter {}
+    /**
+     * The base is not above the floor. Ask again with a higher base and the same ticket.
+     *
+     * <p>With the floor 0, which is below every base, it confirms a {@link Free}. Releases 0.1 and 0.2 ignore a {@code Stale} that echoes a {@code
+     * Free}, but would report a new kind of message as malformed.
+     */
+    record Stale(Resource resource, Moment echo, Standing standing) implements OfVoter {
+
+        static Stale confirming(Free free) {
+            return new Stale(free.resource(), free.stamp(), new Standing(Map.of(), 0));
+        }
+
+        @Override
+        public boolean confirmsFree() {
+            return standing.floor() == 0;
+        }
+    }
 
     /** Another process waits with this ticket for a granted lease. If it is earlier, and the holder has no majority yet, the holder yields. */
     record Wanted(Resource resource, Moment echo, Standing standing, Ticket head) implements OfVoter {}

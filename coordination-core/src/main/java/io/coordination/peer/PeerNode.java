@@ -74,9 +74,14 @@ final class PeerNode {
         requester.renew(request, answer -> reply.accept(onItsClock(answer)), watch(clocks));
     }
 
-    /** @param next the node that is to have it next, if it asks soon */
-    void release(Resource resource, Ticket ticket, @Nullable String next, Moment clocks) {
-        requester.release(resource, ticket, next, watch(clocks));
+    /**
+     * Ends the claim of this ticket, if there is one.
+     *
+     * @param next the node that is to have it next, if it asks soon
+     * @param reply runs when the wait for {@link Confirmations} ends
+     */
+    void release(Resource resource, Ticket ticket, @Nullable String next, Runnable reply, Moment clocks) {
+        requester.release(resource, ticket, next, reply, watch(clocks));
     }
 
     // ---- from the others
@@ -107,7 +112,8 @@ final class PeerNode {
         if (successor != null) {
             return;
         }
-        if (message instanceof OfVoter || message instanceof State) {
+        // A voter also confirms the Free of a process whose requests it refuses
+        if ((message instanceof OfVoter heard && !heard.confirmsFree()) || message instanceof State) {
             requester.requests.refusals.remove(from.nodeId());
         }
         if (message instanceof OfVoter answer) {

@@ -1,5 +1,6 @@
 package io.coordination.peer;
 
+import io.coordination.ProcessId;
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.RenewAnswer;
 import io.coordination.time.Moment;
@@ -85,8 +86,9 @@ final class Replies {
 
     private void decideAcquisition(Moment now) {
         long waited = now.nanos() - calledAt;
+        boolean isBehindEarlier = claim.votes.count(vote -> vote.queued && vote.behindEarlier) > 0;
         if (isBlocked()
-                && (claim.votes.count(vote -> vote.queued && vote.behindEarlier) > 0
+                && ((isBehindEarlier && isBlockedByOneHolder())
                         || waited >= claim.times().retry())) {
             busy(now);
         } else if (waited >= PeerTimes.MOST_BACK_OFF * claim.times().retry()) {
@@ -143,6 +145,18 @@ final class Replies {
     private boolean isBlocked() {
         return claim.votes.count(vote -> vote.queued)
                 >= claim.requests.member.group().blocking();
+    }
+
+    /** Voters that name different holders may each lack the {@code Free} of a holder whose release a majority has confirmed. */
+    private boolean isBlockedByOneHolder() {
+        int blocking = claim.requests.member.group().blocking();
+        for (Vote one : claim.votes) {
+            ProcessId holder = one.holder;
+            if (holder != null && claim.votes.count(vote -> vote.queued && holder.equals(vote.holder)) >= blocking) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean othersWait() {

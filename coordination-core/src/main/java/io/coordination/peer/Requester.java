@@ -24,11 +24,13 @@ import org.jspecify.annotations.Nullable;
 final class Requester {
 
     final Requests requests;
+    final Confirmations confirmations;
     private final Map<Resource, Claim> claims = new HashMap<>();
     private final Timers<Resource> timers = new Timers<>();
 
     Requester(Requests requests) {
         this.requests = requests;
+        this.confirmations = new Confirmations(requests.member.group(), requests.member.times());
     }
 
     // ---- calls of the lock manager
@@ -64,16 +66,18 @@ final class Requester {
         }
     }
 
-    void release(Resource resource, Ticket ticket, @Nullable String next, Moment now) {
+    void release(Resource resource, Ticket ticket, @Nullable String next, Runnable reply, Moment now) {
         Claim claim = claims.get(resource);
         if (claim != null && claim.ticket.equals(ticket)) {
-            claim.release(next, now);
+            confirmations.expect(resource, ticket, claim.release(next, now), now);
         }
+        confirmations.whenDone(resource, ticket, reply);
     }
 
     // ---- from the voters
 
     void answered(ProcessId from, OfVoter answer, Moment now) {
+        confirmations.answered(from, answer);
         requests.member.known().learn(answer.standing().incarnations());
         requests.clock.observe(answer.standing().floor());
         Claim claim = claims.get(answer.resource());
@@ -101,6 +105,7 @@ final class Requester {
     }
 
     void tick(Moment now) {
+        confirmations.tick(now);
         for (Resource due = timers.takeDue(now.nanos()); due != null; due = timers.takeDue(now.nanos())) {
             Claim claim = claims.get(due);
             if (claim != null) {
@@ -126,7 +131,7 @@ final class Requester {
     // ---- queries
 
     long due() {
-        return timers.due();
+        return Math.min(timers.due(), confirmations.due());
     }
 
     @Nullable

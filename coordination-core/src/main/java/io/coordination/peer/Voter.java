@@ -7,6 +7,7 @@ import io.coordination.peer.PeerMessage.Free;
 import io.coordination.peer.PeerMessage.KnownLease;
 import io.coordination.peer.PeerMessage.OfRequester;
 import io.coordination.peer.PeerMessage.Read;
+import io.coordination.peer.PeerMessage.Stale;
 import io.coordination.peer.PeerMessage.Standing;
 import io.coordination.peer.PeerMessage.State;
 import io.coordination.time.Moment;
@@ -117,6 +118,8 @@ final class Voter {
         if (!recovery.isIn()) {
             return;
         }
+        // A request that still waits for the disk must not be granted after its release is confirmed
+        uncovered.removeIf(waiting -> waiting.isEndedBy(from, free));
         VoterRecord record = find(free);
         if (record == null && free.next() != null && size() < MOST_RESOURCES) {
             record = make(free.resource());
@@ -125,6 +128,7 @@ final class Voter {
             record.free(from, free, now);
             timers.set(free.resource(), record.due());
         }
+        answers.send(from, Stale.confirming(free));
     }
 
     /** Notes the new incarnation before it tells its leases, so that every later grant carries that incarnation. */
@@ -251,5 +255,12 @@ final class Voter {
         return Stream.concat(young.values().stream(), old.values().stream());
     }
 
-    private record Uncovered(ProcessId from, Ask ask) {}
+    private record Uncovered(ProcessId from, Ask ask) {
+
+        boolean isEndedBy(ProcessId sender, Free free) {
+            return from.equals(sender)
+                    && ask.resource().equals(free.resource())
+                    && ask.stamp().nanos() < free.stamp().nanos();
+        }
+    }
 }

@@ -21,6 +21,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -52,6 +53,12 @@ final class ChannelPeers implements StoreUnderTest, LeaseStore, WakeUps {
         VOTERS.forEach(voter -> start(new ProcessId(voter, 1), elsewhere));
         network.time.advance(Duration.ofSeconds(65));
         List.of("a", "b").forEach(node -> start(new ProcessId(node, 1), network.time));
+    }
+
+    /** Closes the links of a voter, as its shutdown does. */
+    void stop(String voter) {
+        Objects.requireNonNull(channels.get(voter), voter).close();
+        network.time.advance(Duration.ofSeconds(1));
     }
 
     @Override

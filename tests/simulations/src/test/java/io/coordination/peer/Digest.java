@@ -36,6 +36,7 @@ final class Digest {
             "Replies.renew",
             "Claim.backOff",
             "Requests.refusals",
+            "Requester.confirmations",
             "PeerNode.lastLook");
 
     /** While there is no attempt to answer, or it is held: when it would be given up, and who is in the way. */

@@ -73,7 +73,9 @@ final class Envelopes {
             return new Grant(one.resource(), one.echo(), one.standing(), one.base(), false);
         }
         if (message instanceof Queued one) {
-            return new Queued(one.resource(), one.echo(), one.standing(), Duration.ZERO, null, one.behindEarlier());
+            // One name for all holders, so that a blocked attempt is still refused at once
+            ProcessId holder = new ProcessId("holder", 1);
+            return new Queued(one.resource(), one.echo(), one.standing(), Duration.ZERO, holder, one.behindEarlier());
         }
         return message;
     }

@@ -45,12 +45,12 @@ final class LiveNode {
 
     private PeerNode start(Recovery.Way way, int tick) {
         ProcessId self = process();
-        Membership member = Membership.of(
-                self,
-                group,
-                times,
-                (to, run, message) -> sent.add(
-                        new Envelope(self, to, run, envelopes.fingerprint(), Envelopes.withoutAsides(message))));
+        Membership member = Membership.of(self, group, times, (to, run, message) -> {
+            // No grant depends on a confirmation. PeerSimulation delivers them under faults.
+            if (!(message instanceof PeerMessage.OfVoter answer && answer.confirmsFree())) {
+                sent.add(new Envelope(self, to, run, envelopes.fingerprint(), Envelopes.withoutAsides(message)));
+            }
+        });
         return new PeerNode(member, clock, way, Ceiling.none(), resource -> hinted = true, ExploreBounds.at(tick));
     }
 
@@ -91,7 +91,7 @@ final class LiveNode {
             ticket = own;
             node.acquire(request(own, tick), answer -> {}, ExploreBounds.at(tick));
         } else if (event == LocalStates.RELEASE && claim != null && own != null) {
-            node.release(SEAT, own, null, ExploreBounds.at(tick));
+            node.release(SEAT, own, null, () -> {}, ExploreBounds.at(tick));
         } else if (event == LocalStates.RENEW && claim != null && own != null && claim.isHeld()) {
             node.renew(request(own, tick), answer -> {}, ExploreBounds.at(tick));
         } else if (event == LocalStates.RESTART && votes && crashes < bounds.crashes()) {

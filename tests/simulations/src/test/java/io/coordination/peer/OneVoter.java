@@ -25,12 +25,16 @@ final class OneVoter {
     final Voter voter;
 
     OneVoter() {
+        this(Ceiling.none());
+    }
+
+    OneVoter(Ceiling ceiling) {
         PeerGroup group = new PeerGroup(List.of("a", "b", "c"), LEASE, Duration.ofSeconds(1), true);
         ProcessId self = new ProcessId("a", 1);
         PeerTimes times = PeerTimes.of(group);
         Membership member = Membership.of(self, group, times, (node, incarnation, message) -> said.add(message));
         Recovery recovery = new Recovery(member, Recovery.Way.WAIT, moment());
-        voter = new Voter(member, recovery, Ceiling.none(), 0, moment());
+        voter = new Voter(member, recovery, ceiling, 0, moment());
         pass(times.quarantine() / MILLIS + 1);
     }
 
@@ -56,6 +60,13 @@ final class OneVoter {
     List<PeerMessage> frees(String node, Resource resource, @Nullable String next) {
         said.clear();
         voter.freed(new ProcessId(node, 1), new Free(resource, moment(), next), moment());
+        return List.copyOf(said);
+    }
+
+    /** The disk has answered. Returns what the voter says then. */
+    List<PeerMessage> ceilingTried() {
+        said.clear();
+        voter.ceilingTried(moment());
         return List.copyOf(said);
     }
 

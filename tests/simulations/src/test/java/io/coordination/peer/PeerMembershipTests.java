@@ -60,6 +60,7 @@ class PeerMembershipTests {
         acquire(member, "p", 1, GRANT.multipliedBy(5));
         assertThat(member.refusals().get("a")).contains("the longest that is granted is PT2S");
         member.release(SEAT, ticket("p", 1), answer -> {});
+        assertThat(member.refusals()).as("after the confirmations").containsOnlyKeys(VOTERS);
         acquire(member, "p", 1, GRANT);
         assertThat(answers.get(answers.size() - 1)).isInstanceOf(AcquireAnswer.Granted.class);
         assertThat(member.refusals()).isEmpty();

@@ -266,7 +266,7 @@ final class PeerScript {
         }
 
         void release(@Nullable String next) {
-            node().release(SEAT, ticket(), next, now());
+            node().release(SEAT, ticket(), next, () -> {}, now());
         }
 
         boolean holds() {

@@ -290,6 +290,10 @@ final class PeerWalk {
     }
 
     private void send(ProcessId from, String to, long run, long fingerprint, PeerMessage message) {
+        // Confirmations would use up the steps of a walk. PeerSimulation delivers them under faults.
+        if (!healed && message instanceof PeerMessage.OfVoter answer && answer.confirmsFree()) {
+            return;
+        }
         if (!healed && messages.size() >= MOST_MESSAGES) {
             messages.remove(random.nextInt(messages.size()));
         }
@@ -491,7 +495,7 @@ final class PeerWalk {
             if (drawn != null && claim() != null) {
                 log("%s releases", this);
                 String next = random.nextInt(6) == 0 ? members.get(0).name : null;
-                step((node, now) -> node.release(SEAT, drawn, next, now));
+                step((node, now) -> node.release(SEAT, drawn, next, () -> {}, now));
             }
         }
 

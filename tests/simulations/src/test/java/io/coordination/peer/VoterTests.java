@@ -10,6 +10,7 @@ import io.coordination.lock.Resource;
 import io.coordination.peer.PeerMessage.Grant;
 import io.coordination.peer.PeerMessage.Queued;
 import io.coordination.peer.PeerMessage.Refused;
+import io.coordination.peer.PeerMessage.Stale;
 import io.coordination.peer.PeerMessage.State;
 import io.coordination.peer.PeerMessage.Wanted;
 import java.util.HashSet;
@@ -34,6 +35,21 @@ class VoterTests {
     }
 
     @Test
+    void aFreeEndsARequestThatWaitsForTheDisk() {
+        Ceiling ceiling = new Ceiling(0, 2, bound -> {});
+        OneVoter slow = new OneVoter(ceiling);
+        slow.asks("done", SEAT, 1, 1, false);
+        slow.asks("next", SEAT, 2, 2, false);
+        slow.pass(10);
+        slow.frees("done");
+        ceiling.raised(slow.wall() + 10);
+        assertThat(slow.ceilingTried())
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Grant.class, grant -> assertThat(grant.base()).isEqualTo(slow.wall() + 2));
+    }
+
+    @Test
     void anOwnerWithoutAMajorityGetsNoNewBaseWhileAnEarlierOneWaits() {
         a.asks("owner", SEAT, 2, 1, false);
         a.asks("earlier", SEAT, 1, 2, false);
@@ -55,7 +71,11 @@ class VoterTests {
         a.asks("owner", SEAT, 3, 5, false);
         a.asks("behind", SEAT, 2, 4, false);
         a.pass(10);
-        assertThat(a.frees("owner")).as("kept for the one that is behind").isEmpty();
+        assertThat(a.frees("owner"))
+                .as("kept for the one that is behind")
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Stale.class, stale -> assertThat(stale.confirmsFree()).isTrue());
         a.asks("earlier", SEAT, 1, 4, false);
         a.pass(10);
         assertThat(a.asks("behind", SEAT, 2, 6, false)).hasExactlyElementsOfTypes(Queued.class);

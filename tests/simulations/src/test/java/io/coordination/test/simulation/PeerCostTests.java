@@ -43,7 +43,7 @@ class PeerCostTests {
         cluster.forget();
         want.lease().close();
         cluster.pass(LEASE.toNanos());
-        assertThat(cluster.sent()).as("a release").isEqualTo(Map.of("Free", others));
+        assertThat(cluster.sent()).as("a release").isEqualTo(Map.of("Free", others, "confirmation", others));
     }
 
     @Test
@@ -99,7 +99,7 @@ class PeerCostTests {
         cluster.forget();
         assertThat(one.handOverTo(two, cluster)).isEqualTo(delays);
         cluster.pass(1_000 * MILLIS);
-        assertThat(cluster.sent()).isEqualTo(Map.of("Free", frees, "Grant", grants));
+        assertThat(cluster.sent()).isEqualTo(Map.of("Free", frees, "confirmation", frees, "Grant", grants));
     }
 
     @ParameterizedTest
@@ -121,7 +121,7 @@ class PeerCostTests {
             holder = next;
             if (cluster.now() < waiters.get(0).askedAt + LEASE.toNanos() / 4) {
                 // No keep-alives yet.
-                assertThat(cluster.sent()).isEqualTo(Map.of("Free", 3, "Grant", 3));
+                assertThat(cluster.sent()).isEqualTo(Map.of("Free", 3, "confirmation", 3, "Grant", 3));
             }
         }
     }
@@ -141,7 +141,8 @@ class PeerCostTests {
         assertThat(holder.handOverTo(waiters.get(0), cluster)).isEqualTo(2);
         cluster.pass(1_000 * MILLIS);
         assertThat(cluster.sent())
-                .isEqualTo(Map.of("Free", 3, "Grant", 3, "Stale", 3, "Ask", 3, "Queued", 3, "Wanted", 3));
+                .isEqualTo(Map.of(
+                        "Free", 3, "confirmation", 3, "Grant", 3, "Stale", 3, "Ask", 3, "Queued", 3, "Wanted", 3));
     }
 
     @ParameterizedTest
@@ -179,6 +180,6 @@ class PeerCostTests {
         cluster.forget();
         cluster.pass(1_000 * MILLIS);
         assertThat(impatient.isRefused()).isTrue();
-        assertThat(cluster.sent()).isEqualTo(Map.of("Free", 3));
+        assertThat(cluster.sent()).isEqualTo(Map.of("Free", 3, "confirmation", 3));
     }
 }

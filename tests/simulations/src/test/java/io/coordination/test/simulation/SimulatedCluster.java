@@ -5,6 +5,7 @@ import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.peer.Envelope;
 import io.coordination.peer.PeerGroup;
+import io.coordination.peer.PeerMessage;
 import io.coordination.peer.PeerState;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -50,6 +51,7 @@ final class SimulatedCluster {
     private final Map<String, Integer> sentBy = new TreeMap<>();
     private final Map<String, Long> sooner = new HashMap<>();
     private final Set<String> cut = new HashSet<>();
+    private final Set<String> oldVoters = new HashSet<>();
     private final Queue<Envelope> arriving = new ArrayDeque<>();
     private boolean withoutDelay;
 
@@ -100,6 +102,12 @@ final class SimulatedCluster {
         process.machine.die();
         process.member.close();
         running.remove(node);
+        oldVoters.remove(node);
+    }
+
+    /** Until it crashes, this voter confirms no release, as in releases 0.1 and 0.2. */
+    void makeOld(String voter) {
+        oldVoters.add(voter);
     }
 
     SimulatedProcess process(String node) {
@@ -141,7 +149,11 @@ final class SimulatedCluster {
 
     private void send(Envelope envelope) {
         String from = envelope.from().nodeId();
-        sent.merge(envelope.message().getClass().getSimpleName(), 1, Integer::sum);
+        boolean confirms = envelope.message() instanceof PeerMessage.OfVoter answer && answer.confirmsFree();
+        if (confirms && oldVoters.contains(from)) {
+            return;
+        }
+        sent.merge(confirms ? "confirmation" : envelope.message().getClass().getSimpleName(), 1, Integer::sum);
         sentBy.merge(from, 1, Integer::sum);
         String link = from + ">" + envelope.to();
         if (cut.contains(link)) {

@@ -1,0 +1,164 @@
+package io.coordination.peer;
+
+import io.coordination.ProcessId;
+import io.coordination.lock.Resource;
+import io.coordination.lock.Ticket;
+import io.coordination.peer.PeerMessage.OfVoter;
+import io.coordination.time.Moment;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Delays the answer to a release until a majority of the voters has confirmed its {@code Free}. The other voters are then too few to refuse the next
+ * request. The wait also ends after a timeout, or when no majority can confirm. No safety rule depends on a confirmation.
+ */
+final class Confirmations {
+
+    /** Further releases are answered at once. */
+    static final int MOST_PENDING = 100_000;
+
+    private final int quorum;
+    private final long timeout;
+    private final Map<String, KnownVoter> voters = new HashMap<>();
+
+    /** Stamps rise with time, so the first entry times out first. */
+    private final NavigableMap<Long, Pending> byStamp = new TreeMap<>();
+
+    private final Map<Acquisition, Pending> byAcquisition = new HashMap<>();
+
+    Confirmations(PeerGroup group, PeerTimes times) {
+        this.quorum = group.quorum();
+        this.timeout = PeerTimes.MOST_BACK_OFF * times.retry();
+        group.voters().forEach(voter -> voters.put(voter, new KnownVoter()));
+    }
+
+    // ---- events
+
+    /** A {@code Free} with this stamp was sent to each voter. */
+    void expect(Resource resource, Ticket ticket, Moment stamp, Moment now) {
+        Pending release = new Pending(new Acquisition(resource, ticket), stamp.nanos(), now.nanos() + timeout);
+        voters.forEach((name, voter) -> {
+            if (!voter.isSilent) {
+                release.awaited.add(name);
+            }
+        });
+        if (release.awaited.size() >= quorum && byStamp.size() < MOST_PENDING) {
+            byStamp.put(release.stamp, release);
+            byAcquisition.put(release.acquisition, release);
+        }
+    }
+
+    /** Runs the reply when the wait for this release ends; at once if there is none. */
+    void whenDone(Resource resource, Ticket ticket, Runnable reply) {
+        Pending release = byAcquisition.get(new Acquisition(resource, ticket));
+        if (release == null) {
+            reply.run();
+        } else {
+            release.replies.add(reply);
+        }
+    }
+
+    /** Any answer shows that a voter is back. A voter that has never confirmed stays silent until it confirms or restarts. */
+    void answered(ProcessId from, OfVoter answer) {
+        KnownVoter voter = voters.get(from.nodeId());
+        if (voter == null || from.incarnation() < voter.incarnation) {
+            return;
+        }
+        if (from.incarnation() > voter.incarnation) {
+            voter.incarnation = from.incarnation();
+            voter.hasConfirmed = false;
+            voter.isSilent = false;
+        }
+        if (answer.confirmsFree()) {
+            voter.hasConfirmed = true;
+            confirm(from.nodeId(), answer.echo());
+        }
+        voter.isSilent &= !voter.hasConfirmed;
+    }
+
+    /** The {@code Free} with this stamp could not be sent to the voter. */
+    void notSent(String voter, Moment stamp) {
+        Pending release = byStamp.get(stamp.nanos());
+        if (release != null) {
+            release.awaited.remove(voter);
+            finishIfDecided(release);
+        }
+    }
+
+    void tick(Moment now) {
+        while (due() <= now.nanos()) {
+            Pending release = byStamp.firstEntry().getValue();
+            voters.forEach((name, voter) -> voter.isSilent |= release.awaited.contains(name));
+            finish(release);
+        }
+    }
+
+    void finishAll() {
+        List.copyOf(byStamp.values()).forEach(this::finish);
+    }
+
+    long due() {
+        return byStamp.isEmpty() ? Timers.NEVER : byStamp.firstEntry().getValue().due;
+    }
+
+    // ---- steps
+
+    private void confirm(String voter, Moment stamp) {
+        Pending release = byStamp.get(stamp.nanos());
+        if (release != null) {
+            release.awaited.remove(voter);
+            release.confirmed.add(voter);
+            finishIfDecided(release);
+        }
+    }
+
+    private void finishIfDecided(Pending release) {
+        int confirmed = release.confirmed.size();
+        if (confirmed >= quorum || confirmed + release.awaited.size() < quorum) {
+            finish(release);
+        }
+    }
+
+    private void finish(Pending release) {
+        byStamp.remove(release.stamp);
+        byAcquisition.remove(release.acquisition, release);
+        release.replies.forEach(Runnable::run);
+    }
+
+    private record Acquisition(Resource resource, Ticket ticket) {}
+
+    private static final class Pending {
+
+        final Acquisition acquisition;
+        final long stamp;
+        final long due;
+        final Set<String> awaited = new HashSet<>();
+        final Set<String> confirmed = new HashSet<>();
+
+        /** The lock manager repeats a release that is not answered yet. */
+        final List<Runnable> replies = new ArrayList<>(1);
+
+        Pending(Acquisition acquisition, long stamp, long due) {
+            this.acquisition = acquisition;
+            this.stamp = stamp;
+            this.due = due;
+        }
+    }
+
+    private static final class KnownVoter {
+
+        long incarnation = Long.MIN_VALUE;
+
+        /** Voters of releases 0.1 and 0.2 never confirm. */
+        boolean hasConfirmed;
+
+        /** Whether a release has timed out on this voter. Later releases do not wait for it. */
+        boolean isSilent;
+    }
+}
