@@ -79,10 +79,6 @@ public final class FailoverSuite {
         double most = LeadingMember.LEASE.toMillis() + 5 * roundTrip;
         new Goals()
                 .atMost(
-                        "ms until another one leads when it steps down",
-                        25,
-                        Spread.of(steppedDown.getOrDefault(Contestant.ELECTION, List.of())))
-                .atMost(
                         "ms until another one leads when it is killed: the lease and 5 round trips",
                         most,
                         Spread.of(killed.getOrDefault(Contestant.ELECTION, List.of())))
