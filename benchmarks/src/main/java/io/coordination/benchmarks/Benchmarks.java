@@ -10,12 +10,13 @@ import io.coordination.benchmarks.page.PageSuite;
 import io.coordination.benchmarks.peers.CopiesSuite;
 import io.coordination.benchmarks.peers.FailoverSuite;
 import io.coordination.benchmarks.peers.PeersSuite;
-import io.coordination.benchmarks.peers.StoresSuite;
 import io.coordination.benchmarks.report.Comparison;
 import io.coordination.benchmarks.report.Page;
 import io.coordination.benchmarks.report.Suite;
 import io.coordination.benchmarks.startup.StartUp;
 import io.coordination.benchmarks.state.StateSuite;
+import io.coordination.benchmarks.stores.Selection;
+import io.coordination.benchmarks.stores.StoresSuite;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -26,7 +27,7 @@ import java.util.Objects;
 /**
  * Runs the benchmarks that are named, or all, and writes a page of results for each. System properties: {@code rounds}, how
  * often each subject is measured (3); {@code millis}, the length of one iteration (1000); {@code results}, the folder of the
- * pages.
+ * pages. {@link Selection} names the environment variables.
  */
 public final class Benchmarks {
 
@@ -37,19 +38,22 @@ public final class Benchmarks {
     private Benchmarks() {}
 
     public static void main(String[] names) throws Exception {
-        Map<String, Benchmark> all = all();
+        Selection selection = Selection.of(System.getenv());
+        Map<String, Benchmark> all = all(selection);
         List<String> wanted = names.length == 0 ? List.copyOf(all.keySet()) : List.of(names);
         if (!all.keySet().containsAll(wanted)) {
             System.err.println("There are " + all.keySet() + ", but asked for was " + wanted);
             System.exit(2);
         }
-        Path results = Path.of(System.getProperty("results", "benchmarks/results"));
+        // An incomplete page must not replace the published one
+        String folder = selection.isComplete() ? "benchmarks/results" : "benchmarks/target/results";
+        Path results = Path.of(System.getProperty("results", folder));
         for (String name : wanted) {
             Objects.requireNonNull(all.get(name)).run().writeTo(results.resolve(name + ".md"));
         }
     }
 
-    private static Map<String, Benchmark> all() {
+    private static Map<String, Benchmark> all(Selection selection) {
         int rounds = Integer.getInteger("rounds", 3);
         Duration iteration = Duration.ofMillis(Long.getLong("millis", 1_000));
         Comparison comparison = new Comparison(rounds, iteration.toMillis());
@@ -63,7 +67,7 @@ public final class Benchmarks {
         all.put("growth", () -> new GrowthSuite(rounds).run());
         all.put("startup", () -> StartUp.measure(5 * rounds));
         all.put("peers", () -> new PeersSuite(rounds, iteration).run());
-        all.put("stores", () -> new StoresSuite(rounds, iteration).run());
+        all.put("stores", () -> new StoresSuite(rounds, iteration, selection).run());
         all.put("messages", () -> new MessagesSuite(rounds, iteration).run());
         all.put("copies", () -> new CopiesSuite().run());
         all.put("browsers", () -> new BrowsersSuite(rounds).run());

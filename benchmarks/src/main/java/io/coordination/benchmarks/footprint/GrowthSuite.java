@@ -3,10 +3,10 @@ package io.coordination.benchmarks.footprint;
 import io.coordination.annotation.WithLock;
 import io.coordination.benchmarks.loopback.Quiet;
 import io.coordination.benchmarks.messages.WaitingMessages;
-import io.coordination.benchmarks.peers.StoreGrowth;
 import io.coordination.benchmarks.report.Cost;
 import io.coordination.benchmarks.report.Page;
 import io.coordination.benchmarks.report.Spread;
+import io.coordination.benchmarks.stores.StoreGrowth;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockOptions;
@@ -66,7 +66,7 @@ public final class GrowthSuite {
         curve("Unread messages of 100 bytes, at sender and receiver together", 1_000, WaitingMessages::measure);
         curve("Rows in PostgreSQL: time of a lock, bytes of a row", 10_000, StoreGrowth::rows);
         curve(
-                "Instances on Redis, 10,000 names: time of a lock, bytes of an instance",
+                "Instances on Redis, 10,000 names: time of a lock, bytes of an application",
                 1,
                 size -> StoreGrowth.instances(size, 10_000));
         curve("The same, all on one name", 1, size -> StoreGrowth.instances(size, 1));

@@ -2,6 +2,7 @@ package io.coordination.benchmarks.peers;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.ProcessId;
+import io.coordination.benchmarks.loopback.Redis;
 import io.coordination.benchmarks.report.Latencies;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.Subscriber;

@@ -3,6 +3,7 @@ package io.coordination.benchmarks.peers;
 import io.coordination.benchmarks.loopback.Loopback;
 import io.coordination.benchmarks.loopback.Patience;
 import io.coordination.benchmarks.loopback.Quiet;
+import io.coordination.benchmarks.loopback.Redis;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Latencies;
 import io.coordination.benchmarks.report.Page;

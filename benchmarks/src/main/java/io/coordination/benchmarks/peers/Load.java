@@ -26,7 +26,7 @@ final class Load {
         }
     }
 
-    static String name(int number) {
+    private static String name(int number) {
         return number == 0 ? Contest.NAME : Contest.NAME + "-" + number;
     }
 

@@ -7,11 +7,6 @@ interface Locks extends Closeable {
 
     int INSTANCES = 3;
 
-    /** How many commands or transactions the server has dealt with; 0 if there is none, or it does not say. */
-    default long calls() {
-        return 0;
-    }
-
     /** Of one instance, from 0. */
     Client client(int instance) throws Exception;
 

@@ -1,6 +1,7 @@
 package io.coordination.benchmarks.peers;
 
 import io.coordination.benchmarks.loopback.Loopback;
+import io.coordination.benchmarks.loopback.Redis;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,11 +21,6 @@ final class RedissonLocks implements Locks {
             config.useSingleServer().setAddress("redis://" + Loopback.host() + ":" + redis.port());
             instances.add(Redisson.create(config));
         }
-    }
-
-    @Override
-    public long calls() {
-        return redis.calls();
     }
 
     @Override

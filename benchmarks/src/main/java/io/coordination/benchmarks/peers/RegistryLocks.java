@@ -1,6 +1,7 @@
 package io.coordination.benchmarks.peers;
 
 import io.coordination.benchmarks.loopback.Loopback;
+import io.coordination.benchmarks.loopback.Redis;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,11 +26,6 @@ final class RegistryLocks implements Locks {
             instance.setRedisLockType(RedisLockType.PUB_SUB_LOCK);
             instances.add(instance);
         }
-    }
-
-    @Override
-    public long calls() {
-        return redis.calls();
     }
 
     @Override

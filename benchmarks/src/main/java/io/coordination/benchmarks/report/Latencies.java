@@ -9,7 +9,7 @@ public final class Latencies {
 
     private static final double NANOS_PER_MICRO = 1_000;
 
-    private long[] nanos = new long[1 << 12];
+    private long[] nanos = new long[1 << 8];
     private int count;
 
     public void add(long one) {

@@ -16,7 +16,8 @@ public final class StartUp {
 
     private static final String PEERS =
             "lock4j|shedlock|spring-integration|jmh|tomcat|curator|zookeeper|redisson|redis|lettuce"
-                    + "|hazelcast|resilience4j|failsafe|netty|guava|spring-data|rxjava|kryo|cache-api";
+                    + "|hazelcast|resilience4j|failsafe|netty|guava|spring-data|rxjava|kryo|cache-api"
+                    + "|spring-boot-(jdbc|sql|transaction|persistence|data)";
 
     private StartUp() {}
 

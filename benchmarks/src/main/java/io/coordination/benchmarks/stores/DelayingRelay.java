@@ -1,0 +1,121 @@
+package io.coordination.benchmarks.stores;
+
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * A TCP relay on loopback that forwards requests at once, and answers after a delay. The delay of each piece of an answer
+ * counts from its own arrival, so pieces do not wait for each other. No thread spins.
+ */
+final class DelayingRelay implements Closeable {
+
+    private static final int BUFFER_BYTES = 64 << 10;
+    private static final int BACKLOG = 256;
+
+    /** A piece without bytes marks the end of the stream. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared or shared
+    private record Piece(byte[] bytes, long dueNanos) {}
+
+    private interface Transfer {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private final ServerSocket listener = new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
+    private final int serverPort;
+    private final long delayNanos;
+
+    DelayingRelay(int serverPort, Duration delay) throws IOException {
+        this.serverPort = serverPort;
+        this.delayNanos = delay.toNanos();
+        start(this::accept, listener);
+    }
+
+    int port() {
+        return listener.getLocalPort();
+    }
+
+    private void accept() throws IOException {
+        while (true) {
+            Socket client = listener.accept();
+            start(() -> relay(client), client);
+        }
+    }
+
+    private void relay(Socket client) throws IOException, InterruptedException {
+        try (Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort)) {
+            client.setTcpNoDelay(true);
+            server.setTcpNoDelay(true);
+            BlockingQueue<Piece> answers = new LinkedBlockingQueue<>();
+            start(() -> client.getInputStream().transferTo(server.getOutputStream()), server);
+            start(() -> receive(server, answers), server);
+            deliver(answers, client);
+        }
+    }
+
+    private void receive(Socket server, BlockingQueue<Piece> answers) throws IOException {
+        byte[] buffer = new byte[BUFFER_BYTES];
+        try {
+            InputStream in = server.getInputStream();
+            for (int length = in.read(buffer); length > 0; length = in.read(buffer)) {
+                answers.add(new Piece(Arrays.copyOf(buffer, length), System.nanoTime() + delayNanos));
+            }
+        } finally {
+            answers.add(new Piece(new byte[0], System.nanoTime()));
+        }
+    }
+
+    private static void deliver(BlockingQueue<Piece> answers, Socket client) throws IOException, InterruptedException {
+        OutputStream out = new BufferedOutputStream(client.getOutputStream(), BUFFER_BYTES);
+        for (Piece piece = answers.take(); piece.bytes().length > 0; piece = answers.take()) {
+            for (long left = nanosUntilDue(piece); left > 0; left = nanosUntilDue(piece)) {
+                LockSupport.parkNanos(left);
+            }
+            out.write(piece.bytes());
+            // Pieces that are due together share one system call
+            Piece next = answers.peek();
+            if (next == null || nanosUntilDue(next) > 0) {
+                out.flush();
+            }
+        }
+        out.flush();
+    }
+
+    private static long nanosUntilDue(Piece piece) {
+        return piece.dueNanos() - System.nanoTime();
+    }
+
+    /** Closes the socket when the transfer ends, which also ends the other threads of its connection. */
+    private static void start(Transfer transfer, Closeable socket) {
+        Thread thread = new Thread(
+                () -> {
+                    try (socket) {
+                        transfer.run();
+                    } catch (SocketException closed) {
+                        // The client and the server report a connection that ends too early
+                    } catch (IOException | InterruptedException e) {
+                        System.err.println("The relay dropped a connection: " + e);
+                    }
+                },
+                "relay");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Open connections last until their client or server closes them. */
+    @Override
+    public void close() throws IOException {
+        listener.close();
+    }
+}

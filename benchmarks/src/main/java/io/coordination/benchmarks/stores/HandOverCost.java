@@ -1,0 +1,93 @@
+package io.coordination.benchmarks.stores;
+
+import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.Spread;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.springframework.data.redis.connection.RedisConnection;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+
+/** The scripts that Redis runs for each hand-over of one lock, with few and with many instances. */
+final class HandOverCost implements Measurement {
+
+    private static final int FEW = 2;
+    private static final int MANY = 20;
+    private static final Duration HOLD = Duration.ofMillis(20);
+    private static final Resource LOCK = Resource.named("contended");
+    private static final int WARM_UP = 1;
+    private static final int ITERATIONS = 3;
+
+    /** A line of {@code INFO commandstats} for a command that runs a script or a function. */
+    private static final Pattern SCRIPT_CALLS = Pattern.compile("cmdstat_(?:eval|fcall)\\w*=calls=(\\d+)");
+
+    private final Servers servers;
+    private final Schedule schedule;
+
+    HandOverCost(Servers servers, Schedule schedule) {
+        this.servers = servers;
+        this.schedule = schedule;
+    }
+
+    @Override
+    public void addTo(Page page, Goals goals) throws Exception {
+        List<Double> few = scriptsPerHandOver(FEW);
+        List<Double> many = scriptsPerHandOver(MANY);
+        page.table(
+                "Instances that want one lock, Redis",
+                List.of("", "scripts for each hand-over"),
+                List.of(
+                        List.of(FEW + " instances", Spread.of(few).inWords()),
+                        List.of(MANY + " instances", Spread.of(many).inWords())));
+        page.paragraph(
+                "Each instance has one thread, which holds the lock for " + HOLD.toMillis()
+                        + " ms and asks again at once. Each grant counts as a hand-over. The scripts are counted by `INFO commandstats`.");
+        goals.atMost(
+                "Scripts for each hand-over: ratio of " + MANY + " instances to " + FEW,
+                2,
+                Spread.ofPairs(many, few, (ofMany, ofFew) -> ofMany / ofFew));
+    }
+
+    /** One value for each round. No other instances run meanwhile, because idle ones run scripts too. */
+    private List<Double> scriptsPerHandOver(int count) throws Exception {
+        List<String> properties = servers.properties(Store.REDIS, Servers.DELAY);
+        try (Instances instances = new Instances()) {
+            List<Instance> all = Stream.generate(() -> instances.start(properties))
+                    .limit(count)
+                    .toList();
+            Load load = new Load(count, thread -> {
+                DistributedLockManager locks = all.get(thread).locks();
+                return () -> locks.run(LOCK, LockOptions.defaults(), lease -> Thread.sleep(HOLD.toMillis()));
+            });
+            schedule.warmUp(load, WARM_UP);
+            List<Double> values = new ArrayList<>();
+            for (int round = 1; round <= schedule.rounds(); round++) {
+                long before = scriptCalls(all.get(0));
+                Trial trial = load.run(schedule.iteration().multipliedBy(ITERATIONS));
+                long scripts = scriptCalls(all.get(0)) - before;
+                System.out.println(count + " instances, round " + round + ": " + trial + ", " + scripts + " scripts");
+                values.add((double) scripts / trial.succeeded());
+            }
+            return values;
+        }
+    }
+
+    private static long scriptCalls(Instance instance) {
+        try (RedisConnection redis =
+                instance.bean(LettuceConnectionFactory.class).getConnection()) {
+            return Objects.requireNonNull(redis.serverCommands().info("commandstats")).entrySet().stream()
+                    .flatMap(line -> SCRIPT_CALLS
+                            .matcher(line.getKey() + "=" + line.getValue())
+                            .results())
+                    .mapToLong(calls -> Long.parseLong(calls.group(1)))
+                    .sum();
+        }
+    }
+}

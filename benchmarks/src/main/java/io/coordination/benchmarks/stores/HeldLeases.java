@@ -1,0 +1,110 @@
+package io.coordination.benchmarks.stores;
+
+import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.Spread;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseState;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
+
+/** Counts the leases that one instance loses while it holds as many as it may. */
+final class HeldLeases implements Measurement {
+
+    private static final int CHUNK = 1_000;
+
+    private final Servers servers;
+    private final Set<Store> stores;
+    private final int count;
+    private final Duration hold;
+    private final LockOptions options;
+
+    /** An iteration below a second reduces the count and the times alike, so the renewals per second stay the same. */
+    HeldLeases(Servers servers, Set<Store> stores, Duration iteration) {
+        int millis = (int) Math.min(iteration.toMillis(), 1_000);
+        this.servers = servers;
+        this.stores = stores;
+        this.count = 100 * millis;
+        this.hold = Duration.ofMillis(35L * millis);
+        this.options = LockOptions.defaults()
+                .withLease(Duration.ofMillis(30L * millis))
+                .withMaximumHold(Duration.ofDays(1));
+    }
+
+    private record Result(int granted, double secondsToAcquire, long lost) {}
+
+    @Override
+    public void addTo(Page page, Goals goals) throws Exception {
+        List<List<String>> rows = new ArrayList<>();
+        for (Store store : stores) {
+            Result result = measure(store);
+            System.out.println("Held leases, " + store.label() + ": " + result);
+            rows.add(List.of(
+                    store.label(),
+                    whole(result.granted()),
+                    Spread.number(result.secondsToAcquire()),
+                    whole(result.lost())));
+            double missing = count - result.granted() + result.lost();
+            goals.atMost("Held leases, " + store.label() + ": lost or not granted", 0, Spread.of(List.of(missing)));
+        }
+        page.table(
+                "One instance holds " + whole(count) + " leases",
+                List.of("", "granted", "seconds to acquire", "lost"),
+                rows);
+        page.paragraph("The instance asks for " + whole(CHUNK)
+                + " leases at a time, and stops if one is refused. Then it holds all for "
+                + Spread.number(hold.toMillis() / 1e3) + " s. Each lease lasts "
+                + Spread.number(options.lease().toMillis() / 1e3)
+                + " s without a renewal. This is measured once.");
+    }
+
+    private Result measure(Store store) throws Exception {
+        try (Instances instances = new Instances()) {
+            DistributedLockManager locks =
+                    instances.start(servers.properties(store, Servers.DELAY)).locks();
+            long start = System.nanoTime();
+            List<Lease> leases = acquire(locks);
+            double seconds = (System.nanoTime() - start) / 1e9;
+            Thread.sleep(hold.toMillis());
+            long lost = leases.stream()
+                    .filter(lease -> lease.state() == LeaseState.LOST)
+                    .count();
+            return new Result(leases.size(), seconds, lost);
+        }
+    }
+
+    private List<Lease> acquire(DistributedLockManager locks) {
+        List<Lease> leases = new ArrayList<>();
+        for (int first = 0; first < count; first += CHUNK) {
+            List<CompletableFuture<Lease>> chunk = IntStream.range(first, Math.min(first + CHUNK, count))
+                    .mapToObj(number -> locks.acquireAsync(Resource.of("held", Integer.toString(number)), options))
+                    .toList();
+            CompletionException refusal = null;
+            for (CompletableFuture<Lease> request : chunk) {
+                try {
+                    leases.add(request.join());
+                } catch (CompletionException e) {
+                    refusal = e;
+                }
+            }
+            if (refusal != null) {
+                System.err.println("A lease was refused, so no more are requested: " + refusal.getCause());
+                break;
+            }
+        }
+        return leases;
+    }
+
+    private static String whole(long number) {
+        return String.format(Locale.ROOT, "%,d", number);
+    }
+}

@@ -1,0 +1,96 @@
+package io.coordination.benchmarks.stores;
+
+import io.coordination.benchmarks.report.Latencies;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/** Threads that each repeat a call without a pause. */
+final class Load {
+
+    interface Call {
+        void run() throws Exception;
+    }
+
+    private final List<Call> calls;
+
+    /** @param callOfThread gets the number of a thread, from 0 */
+    Load(int threads, IntFunction<Call> callOfThread) {
+        this.calls = IntStream.range(0, threads).mapToObj(callOfThread).toList();
+    }
+
+    /** Each thread makes at least one call. The trial lasts until the last call has returned. */
+    Trial run(Duration length) throws InterruptedException {
+        Run run = new Run(calls.size(), length);
+        List<Latencies> latencies = new ArrayList<>();
+        for (Call call : calls) {
+            Latencies own = new Latencies();
+            latencies.add(own);
+            Thread thread = new Thread(() -> run.repeat(call, own), "load");
+            thread.setDaemon(true);
+            thread.start();
+        }
+        run.finished.await();
+        double seconds = (System.nanoTime() - run.start) / 1e9;
+        long failed = run.failed.get();
+        return new Trial(
+                latencies.stream().mapToLong(Latencies::count).sum() - failed,
+                failed,
+                seconds,
+                Latencies.micros(latencies, 0.5) / 1_000,
+                Latencies.micros(latencies, 0.99) / 1_000);
+    }
+
+    /** The state that the threads of one trial share. */
+    private static final class Run {
+
+        private final long lengthNanos;
+        private final Phaser ready;
+        private final CountDownLatch finished;
+        private final AtomicLong failed = new AtomicLong();
+        private volatile long start;
+
+        Run(int threads, Duration length) {
+            this.lengthNanos = length.toNanos();
+            this.finished = new CountDownLatch(threads);
+            // The clock starts when all threads exist, because creating thousands of them is slow
+            this.ready = new Phaser(threads) {
+                @Override
+                protected boolean onAdvance(int phase, int parties) {
+                    start = System.nanoTime();
+                    return true;
+                }
+            };
+        }
+
+        void repeat(Call call, Latencies latencies) {
+            try {
+                ready.arriveAndAwaitAdvance();
+                long now = System.nanoTime();
+                do {
+                    long before = now;
+                    attempt(call);
+                    now = System.nanoTime();
+                    latencies.add(now - before);
+                } while (now - start < lengthNanos);
+            } finally {
+                finished.countDown();
+            }
+        }
+
+        private void attempt(Call call) {
+            try {
+                call.run();
+            } catch (Exception e) {
+                if (failed.incrementAndGet() == 1) {
+                    System.err.println("A call failed. Further failures of this trial are only counted: " + e);
+                }
+            }
+        }
+    }
+}

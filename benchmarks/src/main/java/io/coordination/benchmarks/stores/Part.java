@@ -1,0 +1,24 @@
+package io.coordination.benchmarks.stores;
+
+import java.util.Collections;
+import java.util.Set;
+
+/** The parts of the suite, in the order in which they run. */
+enum Part {
+    THROUGHPUT(Store.values()),
+    GROWTH(Store.values()),
+    TRANSACTIONS(Store.MARIADB),
+    HANDOVER(Store.REDIS),
+    /** Must run last, because it leaves its leases in the stores. */
+    LEASES(Store.values());
+
+    private final Set<Store> stores;
+
+    Part(Store... stores) {
+        this.stores = Set.of(stores);
+    }
+
+    boolean usesAnyOf(Set<Store> selected) {
+        return !Collections.disjoint(stores, selected);
+    }
+}

@@ -1,0 +1,52 @@
+package io.coordination.benchmarks.stores;
+
+import io.coordination.benchmarks.loopback.Loopback;
+import java.util.List;
+import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
+import org.springframework.boot.data.redis.autoconfigure.observation.LettuceObservationAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+
+/** The stores that are measured, with the properties that connect an application to each. */
+enum Store {
+    POSTGRESQL("PostgreSQL"),
+    MARIADB("MariaDB"),
+    REDIS("Redis");
+
+    /** Actuator would observe each command of Redis, which slows the bare commands down. */
+    private static final String EXCLUDE =
+            "spring.autoconfigure.exclude=" + LettuceObservationAutoConfiguration.class.getName() + ",";
+
+    private final String label;
+
+    Store(String label) {
+        this.label = label;
+    }
+
+    String label() {
+        return label;
+    }
+
+    List<String> properties(int port) {
+        String address = Loopback.host() + ":" + port;
+        return switch (this) {
+            case POSTGRESQL -> jdbc("jdbc:postgresql://" + address + "/postgres", "postgres");
+            case MARIADB -> jdbc("jdbc:mariadb://" + address + "/locks?createDatabaseIfNotExist=true", "root");
+            case REDIS ->
+                List.of(
+                        "coordination.store=redis",
+                        "spring.data.redis.host=" + Loopback.host(),
+                        "spring.data.redis.port=" + port,
+                        "spring.data.redis.repositories.enabled=false",
+                        EXCLUDE + DataSourceAutoConfiguration.class.getName());
+        };
+    }
+
+    private static List<String> jdbc(String url, String user) {
+        return List.of(
+                "coordination.store=jdbc",
+                "coordination.jdbc.initialize-schema=always",
+                "spring.datasource.url=" + url,
+                "spring.datasource.username=" + user,
+                EXCLUDE + DataRedisAutoConfiguration.class.getName());
+    }
+}

@@ -1,0 +1,73 @@
+package io.coordination.benchmarks.stores;
+
+import io.coordination.benchmarks.report.Cost;
+import io.coordination.benchmarks.report.Heap;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** The cost of a lock in a store with many rows, or with many instances. Delay and flushes would hide it, so there are none. */
+public final class StoreGrowth {
+
+    private static final Duration LENGTH = Duration.ofSeconds(2);
+
+    /** Links between all pairs of instances would cost more than their locks. */
+    private static final String NO_LINKS = "coordination.peers.enabled=false";
+
+    private static final String NO_FLUSH = "spring.datasource.hikari.connection-init-sql=set synchronous_commit = off";
+
+    private StoreGrowth() {}
+
+    /** The bytes are those of a row in PostgreSQL, with its index. */
+    public static Cost rows(int count) throws Exception {
+        try (Servers servers = new Servers();
+                Instances instances = new Instances()) {
+            Instance instance = instances.start(properties(servers, Store.POSTGRESQL, NO_LINKS, NO_FLUSH));
+            Locker locker = Locker.leases(instance);
+            locker.takeAndRelease("first");
+            JdbcTemplate jdbc = instance.bean(JdbcTemplate.class);
+            int copies = jdbc.update(
+                    "insert into coordination_lock select other.* from coordination_lock one, generate_series(1, ?) n, jsonb_populate_record(one, jsonb_build_object('id', left(repeat(md5(n::text), 2), length(one.id)))) other",
+                    count);
+            if (copies != count) {
+                throw new IllegalStateException(
+                        "The first lock must leave one row to copy, but left " + copies / count + ".");
+            }
+            jdbc.execute("vacuum analyze coordination_lock");
+            double bytes = Objects.requireNonNull(
+                    jdbc.queryForObject("select pg_total_relation_size('coordination_lock')", Double.class));
+            return new Cost(micros(List.of(locker), 1_000), bytes / count);
+        }
+    }
+
+    /** Each instance has one thread. The bytes are those of its whole application. */
+    public static Cost instances(int count, int names) throws Exception {
+        try (Servers servers = new Servers();
+                Instances instances = new Instances()) {
+            List<String> properties = properties(servers, Store.REDIS, NO_LINKS);
+            long before = Heap.used();
+            List<Locker> lockers = Stream.generate(() -> Locker.leases(instances.start(properties)))
+                    .limit(count)
+                    .toList();
+            return new Cost(micros(lockers, names), (double) Heap.grownSince(before, instances) / count);
+        }
+    }
+
+    private static List<String> properties(Servers servers, Store store, String... more) throws IOException {
+        return Stream.concat(servers.properties(store, Duration.ZERO).stream(), Stream.of(more))
+                .toList();
+    }
+
+    private static double micros(List<Locker> lockers, int names) throws InterruptedException {
+        Load load = new Load(
+                lockers.size(),
+                thread -> () -> lockers.get(thread)
+                        .takeAndRelease("name-" + ThreadLocalRandom.current().nextInt(names)));
+        Trial unused = load.run(LENGTH);
+        return 1e6 / load.run(LENGTH).perSecond();
+    }
+}

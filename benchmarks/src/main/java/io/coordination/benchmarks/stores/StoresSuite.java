@@ -1,0 +1,52 @@
+package io.coordination.benchmarks.stores;
+
+import io.coordination.benchmarks.loopback.Quiet;
+import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.Page;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Measures locks in databases and Redis under production conditions. */
+public final class StoresSuite {
+
+    private final Schedule schedule;
+    private final Selection selection;
+
+    public StoresSuite(int rounds, Duration iteration, Selection selection) {
+        this.schedule = new Schedule(rounds, iteration);
+        this.selection = selection;
+    }
+
+    public Page run() throws Exception {
+        Quiet.please();
+        Page page = new Page("Locks in a database and in Redis");
+        page.list(List.of(
+                "The servers run on this machine, without replicas. A TCP relay delays each answer by "
+                        + Servers.DELAY.toMillis() + " ms.",
+                "PostgreSQL and MariaDB flush each commit to disk. Redis keeps nothing on disk.",
+                "Each instance is a Spring Boot application with Actuator and default settings, so its pool has 10 connections. All instances share one JVM.",
+                "The subjects take turns in each round. A time covers one whole call, which takes the lock and releases it.",
+                "A failed call counts in the times, but not in the rate."));
+        Goals goals = new Goals();
+        try (Servers servers = new Servers()) {
+            for (Part part : selection.parts()) {
+                long start = System.nanoTime();
+                measurement(part, servers).addTo(page, goals);
+                System.out.println(part + " took " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start) + " s");
+            }
+        }
+        goals.addTo(page);
+        return page;
+    }
+
+    private Measurement measurement(Part part, Servers servers) {
+        return switch (part) {
+            case THROUGHPUT -> new Throughput(servers, selection.stores(), schedule);
+            case GROWTH -> new ThreadGrowth(servers, selection.stores(), schedule);
+            case TRANSACTIONS -> new Transactions(servers, schedule);
+            case HANDOVER -> new HandOverCost(servers, schedule);
+            case LEASES -> new HeldLeases(servers, selection.stores(), schedule.iteration());
+        };
+    }
+}

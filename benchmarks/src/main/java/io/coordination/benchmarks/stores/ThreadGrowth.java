@@ -1,0 +1,44 @@
+package io.coordination.benchmarks.stores;
+
+import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.Spread;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The rate and the latency of leases at ten times the load. */
+final class ThreadGrowth implements Measurement {
+
+    private static final List<Integer> THREADS = List.of(Throughput.MANY_THREADS, 10 * Throughput.MANY_THREADS);
+    private static final int WARM_UP = 1;
+    private static final int ITERATIONS = 2;
+
+    private final Servers servers;
+    private final Set<Store> stores;
+    private final Schedule schedule;
+
+    ThreadGrowth(Servers servers, Set<Store> stores, Schedule schedule) {
+        this.servers = servers;
+        this.stores = stores;
+        this.schedule = schedule;
+    }
+
+    @Override
+    public void addTo(Page page, Goals goals) throws Exception {
+        try (Instances instances = new Instances()) {
+            Map<String, Load> loads = new LinkedHashMap<>();
+            for (Store store : stores) {
+                Locker locker = Locker.leases(instances.start(servers.properties(store, Servers.DELAY)));
+                for (int threads : THREADS) {
+                    Load load = Keys.NEW.load(threads, List.of(locker));
+                    schedule.warmUp(load, WARM_UP);
+                    loads.put(store.label() + ", " + Spread.number(threads) + " threads", load);
+                }
+            }
+            String heading = "Ten times the load, new keys";
+            Trials.addTable(page, heading, "locks", schedule.measure(heading, loads, ITERATIONS));
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package io.coordination.benchmarks.stores;
+
+import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.Machine;
+import io.coordination.benchmarks.report.Page;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.redisson.Redisson;
+
+/** The rate and the latency of locks, beside bare calls and other libraries. */
+final class Throughput implements Measurement {
+
+    static final int MANY_THREADS = 200;
+
+    /** Iterations for each subject before the first round. The JIT compiler takes a core until the code is compiled. */
+    private static final int WARM_UP = 2;
+
+    private enum Setting {
+        ONE_REUSED("One thread, reused keys", 1, Keys.REUSED),
+        ONE_NEW("One thread, new keys", 1, Keys.NEW),
+        MANY_REUSED("200 threads, reused keys", MANY_THREADS, Keys.REUSED),
+        MANY_NEW("200 threads, new keys", MANY_THREADS, Keys.NEW),
+        MANY_HOT("200 threads in two instances, one hot key", MANY_THREADS, Keys.HOT);
+
+        final String label;
+        final int threads;
+        final Keys keys;
+
+        Setting(String label, int threads, Keys keys) {
+            this.label = label;
+            this.threads = threads;
+            this.keys = keys;
+        }
+    }
+
+    private record Subject(Store store, Library library) {
+        @Override
+        public String toString() {
+            return store.label() + ", " + library.label();
+        }
+    }
+
+    private final Servers servers;
+    private final Set<Store> stores;
+    private final Schedule schedule;
+
+    /** One locker for each instance. */
+    private final Map<Subject, List<Locker>> lockers = new LinkedHashMap<>();
+
+    Throughput(Servers servers, Set<Store> stores, Schedule schedule) {
+        this.servers = servers;
+        this.stores = stores;
+        this.schedule = schedule;
+    }
+
+    @Override
+    public void addTo(Page page, Goals goals) throws Exception {
+        page.list(List.of(
+                "A new key was never used before. With reused keys, each thread cycles through "
+                        + Keys.REUSED_PER_THREAD + " keys of its own.",
+                "Redisson " + Machine.version(Redisson.class)
+                        + " has its own connections. The bare calls and the other libraries use those of the application.",
+                "ShedLock cannot wait, so a refused thread retries after " + OtherLibraries.SHEDLOCK_RETRY.toMillis()
+                        + " ms. `RedisLockRegistry` uses `PUB_SUB_LOCK`."));
+        try (Instances instances = new Instances()) {
+            for (Store store : stores) {
+                List<String> properties = servers.properties(store, Servers.DELAY);
+                addSubjects(store, instances.start(properties), instances.start(properties));
+            }
+            for (Load load : loads(Setting.MANY_NEW).values()) {
+                schedule.warmUp(load, WARM_UP);
+            }
+            for (Setting setting : Setting.values()) {
+                Map<Subject, Trials> results = measure(setting);
+                Trials.addTable(page, setting.label, "locks", results);
+                stores.forEach(store -> addGoal(goals, setting, store, results));
+            }
+        }
+    }
+
+    private void addSubjects(Store store, Instance first, Instance second) {
+        for (Library library : Library.values()) {
+            if (library.supports(store)) {
+                List<Instance> instances = library.supports(Keys.HOT) ? List.of(first, second) : List.of(first);
+                lockers.put(
+                        new Subject(store, library),
+                        instances.stream().map(library::lockerIn).toList());
+            }
+        }
+    }
+
+    private Map<Subject, Trials> measure(Setting setting) throws InterruptedException {
+        Map<Subject, Load> loads = loads(setting);
+        if (setting.keys == Keys.REUSED) {
+            // Each key must have been used before the first round. Without time, each thread makes one call.
+            for (Load load : loads.values()) {
+                for (int key = 0; key < Keys.REUSED_PER_THREAD; key++) {
+                    schedule.warmUp(load, 0);
+                }
+            }
+        }
+        return schedule.measure(setting.label, loads, 1);
+    }
+
+    private Map<Subject, Load> loads(Setting setting) {
+        Map<Subject, Load> loads = new LinkedHashMap<>();
+        lockers.forEach((subject, all) -> {
+            if (subject.library().supports(setting.keys)) {
+                loads.put(
+                        subject,
+                        setting.keys.load(setting.threads, setting.keys == Keys.HOT ? all : all.subList(0, 1)));
+            }
+        });
+        return loads;
+    }
+
+    private static void addGoal(Goals goals, Setting setting, Store store, Map<Subject, Trials> results) {
+        double goal;
+        if (setting.threads == 1) {
+            goal = 0.9;
+        } else if (setting == Setting.MANY_NEW && store == Store.POSTGRESQL) {
+            goal = 4;
+        } else if (setting == Setting.MANY_NEW && store == Store.REDIS) {
+            goal = 1;
+        } else {
+            return;
+        }
+        goals.atLeast(
+                setting.label + ", " + store.label() + ": ratio to the bare calls",
+                goal,
+                Trials.ratio(
+                        results,
+                        new Subject(store, Library.LEASE),
+                        new Subject(store, Library.bare(store, setting.keys))));
+    }
+}

@@ -1,0 +1,17 @@
+package io.coordination.benchmarks.stores;
+
+import io.coordination.benchmarks.report.Spread;
+
+/** The result of one run of a load. The percentiles include failed calls. */
+record Trial(long succeeded, long failed, double seconds, double medianMillis, double p99Millis) {
+
+    double perSecond() {
+        return succeeded / seconds;
+    }
+
+    @Override
+    public String toString() {
+        return Spread.number(perSecond()) + "/s, median " + Spread.number(medianMillis) + " ms, p99 "
+                + Spread.number(p99Millis) + " ms, " + failed + " failed";
+    }
+}

@@ -1,0 +1,48 @@
+package io.coordination.benchmarks.stores;
+
+import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.Spread;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.ToDoubleFunction;
+
+/** The trials of one load, one for each round. */
+final class Trials {
+
+    private final List<Trial> rounds = new ArrayList<>();
+
+    /** Adds a table with one row for each load. The keys are the labels. */
+    static void addTable(Page page, String heading, String unit, Map<?, Trials> results) {
+        List<List<String>> rows = new ArrayList<>();
+        results.forEach((label, trials) -> rows.add(trials.row(label.toString())));
+        page.table(
+                heading, List.of("", unit + " per second", "median, ms", "99th percentile, ms", "failed calls"), rows);
+    }
+
+    /** The rate of one load divided by the rate of another, round by round. */
+    static <K> Spread ratio(Map<K, Trials> results, K load, K baseline) {
+        return Spread.ofPairs(
+                Objects.requireNonNull(results.get(load)).values(Trial::perSecond),
+                Objects.requireNonNull(results.get(baseline)).values(Trial::perSecond),
+                (rate, baselineRate) -> rate / baselineRate);
+    }
+
+    void add(Trial trial) {
+        rounds.add(trial);
+    }
+
+    private List<String> row(String label) {
+        return List.of(
+                label,
+                Spread.of(values(Trial::perSecond)).inWords(),
+                Spread.number(Spread.of(values(Trial::medianMillis)).median()),
+                Spread.number(Spread.of(values(Trial::p99Millis)).median()),
+                Long.toString(rounds.stream().mapToLong(Trial::failed).sum()));
+    }
+
+    private List<Double> values(ToDoubleFunction<Trial> value) {
+        return rounds.stream().mapToDouble(value).boxed().toList();
+    }
+}
