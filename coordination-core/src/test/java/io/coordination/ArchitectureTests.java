@@ -127,6 +127,7 @@ class ArchitectureTests {
             io.coordination.lock.LeaseBatches
             io.coordination.lock.LeaseFrame
             io.coordination.lock.LeaseRelease
+            io.coordination.lock.StoreCounts
             io.coordination.lock.LeaseLoss
             io.coordination.lock.LeaseLostException
             io.coordination.lock.LeaseRequest

@@ -29,11 +29,15 @@ final class BatchSender {
         return batches != null;
     }
 
-    /** Blocks, and never throws. Returns the calls of the batch, followed by its reacquisition if that was granted. */
+    boolean blocks() {
+        return batches == null || !batches.isAsynchronous();
+    }
+
+    /** Never throws. Returns the calls of the batch, followed by its reacquisition if that was granted. */
     List<Sent> send(Batch batch) {
         List<StoreCall> calls = batch.calls();
         try {
-            StoreCall reacquisition = batch.reacquisition();
+            StoreCall reacquisition = blocks() ? batch.reacquisition() : null;
             AcquireAnswer granted =
                     reacquisition == null ? null : store.reacquire(calls.get(0).ticket, reacquisition.request());
             if (reacquisition != null && granted != null) {

@@ -162,7 +162,7 @@ final class CallQueue {
                 : null;
     }
 
-    /** The call of the store has returned. Some of its answers may still come. */
+    /** Frees the place of a batch. Some of its answers may still come. */
     void returned(Batch batch) {
         countBatch(batch.kind(), -1);
     }
@@ -197,6 +197,10 @@ final class CallQueue {
         while (!callers.isEmpty() && callers.element().isAnswered) {
             callers.remove();
         }
+    }
+
+    boolean isIdle() {
+        return size() == 0 && renewalBatches + otherBatches == 0;
     }
 
     boolean renewalsAreBehind(long now) {

@@ -147,6 +147,11 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
         }
 
         @Override
+        public boolean isAsynchronous() {
+            return batches.isAsynchronous();
+        }
+
+        @Override
         public List<CompletableFuture<AcquireAnswer>> acquire(List<LeaseRequest> requests) throws Exception {
             List<CompletableFuture<AcquireAnswer>> answers = batches.acquire(requests);
             return IntStream.range(0, requests.size())

@@ -331,8 +331,8 @@ final class StripedLockManager implements DistributedLockManager {
     }
 
     private Stripe stripe(Resource resource) {
-        int hash = resource.hashCode();
-        return stripes[(hash ^ hash >>> 16) & STRIPES - 1];
+        // Not by the low bits, which the map of a stripe needs to tell its resources apart
+        return stripes[(resource.hashCode() * 0x9E3779B9 >>> 16) & STRIPES - 1];
     }
 
     private static LockStatus.Held held(Grant grant, Moment now) {

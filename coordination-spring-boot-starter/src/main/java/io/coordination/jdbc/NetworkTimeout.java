@@ -2,7 +2,6 @@ package io.coordination.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +20,11 @@ final class NetworkTimeout {
                 connection.setNetworkTimeout(Runnable::run, millis);
             }
             return before;
-        } catch (SQLFeatureNotSupportedException notThere) {
+        } catch (SQLException notThere) {
+            // Not every driver says so with a SQLFeatureNotSupportedException
+            if (connection.isClosed()) {
+                throw notThere;
+            }
             return millis;
         }
     }

@@ -50,6 +50,9 @@ final class OwnConnections {
     /** Since when each thread waits for a connection of the data source. */
     private final Map<Thread, Long> waiting = new ConcurrentHashMap<>();
 
+    /** Whether the latest call has failed for the network or the database. Then the pool is not to blame. */
+    private volatile boolean isUnreachable;
+
     OwnConnections(DataSource dataSource, Duration timeout) {
         this.dedicated = dataSource instanceof DedicatedConnections own ? own : null;
         this.dataSource = new DelegatingDataSource(dedicated == null ? target(dataSource) : dedicated.application());
@@ -71,8 +74,11 @@ final class OwnConnections {
     <T> T run(Purpose purpose, Function<JdbcTemplate, T> statements) {
         for (int attempt = 1; ; attempt++) {
             try {
-                return runOnce(purpose, statements);
+                T result = runOnce(purpose, statements);
+                isUnreachable = false;
+                return result;
             } catch (DataAccessException failure) {
+                isUnreachable = SqlErrors.isUnreachable(failure);
                 if (attempt == ATTEMPTS || !SqlErrors.isWorthAnotherAttempt(failure)) {
                     throw failure;
                 }
@@ -93,7 +99,7 @@ final class OwnConnections {
         long now = System.nanoTime();
         long waited =
                 waiting.values().stream().mapToLong(since -> now - since).max().orElse(0);
-        return waited < LONG_WAIT
+        return waited < LONG_WAIT || isUnreachable
                 ? null
                 : "The connection pool " + poolName() + " has had no connection for the locks for "
                         + TimeUnit.NANOSECONDS.toMillis(waited)

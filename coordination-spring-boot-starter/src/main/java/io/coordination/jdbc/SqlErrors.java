@@ -27,6 +27,11 @@ final class SqlErrors {
 
     private SqlErrors() {}
 
+    /** Class 08 of the standard. A pool that is only exhausted gives no such state. */
+    static boolean isUnreachable(Exception failure) {
+        return state(failure).startsWith("08");
+    }
+
     /** Whether the database is up, and refuses the credentials or one more connection. */
     static boolean isRefusedLogin(Exception failure) {
         return state(failure).startsWith("28")

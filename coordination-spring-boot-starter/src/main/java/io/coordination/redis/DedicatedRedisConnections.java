@@ -17,7 +17,7 @@ import org.springframework.util.ClassUtils;
  * <p>They are also outside of the caller's transaction, in which Redis answers nothing before the commit: Spring Data Redis finds the connection of a thread by its factory, and no
  * transaction has one from this factory.
  *
- * <p>Threads: any.
+ * <p>Threads: any. With Lettuce, its threads tell the lock manager of answers. So the manager's executor must not run blocking callbacks on the calling thread.
  */
 public final class DedicatedRedisConnections implements RedisConnectionFactory, AutoCloseable {
 
@@ -29,15 +29,18 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
     /** Null if the factory is the application's. */
     private final @Nullable DisposableBean ownFactory;
 
+    private final boolean isImplicit;
     private final RedisDriver calls;
     private final RedisDriver renewals;
 
     /** Takes the settings of the application's factory. */
     public DedicatedRedisConnections(RedisConnectionFactory application) {
-        this(application, JedisAccess.copy(application));
+        this(application, JedisAccess.copy(application), false);
     }
 
-    private DedicatedRedisConnections(RedisConnectionFactory application, @Nullable RedisConnectionFactory copy) {
+    private DedicatedRedisConnections(
+            RedisConnectionFactory application, @Nullable RedisConnectionFactory copy, boolean isImplicit) {
+        this.isImplicit = isImplicit;
         this.factory = copy == null ? application : copy;
         this.ownFactory = (DisposableBean) copy;
         this.calls = newDriver();
@@ -48,7 +51,12 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
     static DedicatedRedisConnections of(RedisConnectionFactory factory) {
         return factory instanceof DedicatedRedisConnections dedicated
                 ? dedicated
-                : new DedicatedRedisConnections(factory, null);
+                : new DedicatedRedisConnections(factory, null, true);
+    }
+
+    /** Whether a store has made these from a plain factory. Callbacks of its user may block, so they must stay off the threads of the client. */
+    boolean isImplicit() {
+        return isImplicit;
     }
 
     RedisDriver calls() {

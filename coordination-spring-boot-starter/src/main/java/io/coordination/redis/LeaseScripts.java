@@ -8,7 +8,6 @@ import io.coordination.lock.LockStatus;
 import io.coordination.lock.ReleaseAnswer;
 import io.coordination.lock.RenewAnswer;
 import io.coordination.lock.Resource;
-import io.coordination.lock.SharedWakeUps;
 import io.coordination.lock.Ticket;
 import io.coordination.redis.RedisDriver.Invocation;
 import java.time.Duration;
@@ -54,18 +53,21 @@ final class LeaseScripts implements LeaseBatches {
     }
 
     @Override
+    public boolean isAsynchronous() {
+        return !connections.isImplicit()
+                && replicated == null
+                && connections.calls().isAsynchronous();
+    }
+
+    @Override
     public List<CompletableFuture<AcquireAnswer>> acquire(List<LeaseRequest> requests) {
         List<Invocation> invocations = invocations(
                 requests,
                 LeaseRequest::resource,
-                request -> List.of(
-                        request.ticket().toString(),
-                        request.holder().thread(),
-                        micros(request.lease()),
-                        wakeUp(request.resource())));
+                request -> List.of(request.ticket().toString(), request.holder().thread(), micros(request.lease())));
         if (replicated == null) {
             return answers(
-                    requests, invocations, connections.calls().run(ACQUIRE, invocations), LeaseScripts::acquired);
+                    requests, invocations, run(connections.calls(), ACQUIRE, invocations), LeaseScripts::acquired);
         }
         RedisDriver.Replicated result = replicated.runAndAwaitReplicas(ACQUIRE, invocations, replicas);
         List<CompletableFuture<AcquireAnswer>> answers =
@@ -134,7 +136,7 @@ final class LeaseScripts implements LeaseBatches {
         return answers(
                 requests,
                 invocations,
-                connections.renewals().run(RENEW, invocations),
+                run(connections.renewals(), RENEW, invocations),
                 (request, answer) -> answer.equals(0L)
                         ? new RenewAnswer.NotHeld()
                         : new RenewAnswer.Renewed(request.sentAt(), answer.equals(2L)));
@@ -145,9 +147,9 @@ final class LeaseScripts implements LeaseBatches {
         List<Invocation> invocations = invocations(
                 releases,
                 LeaseRelease::resource,
-                release -> List.of(release.ticket().toString(), wakeUp(release.resource())));
+                release -> List.of(release.ticket().toString()));
         return answers(
-                releases, invocations, connections.calls().run(RELEASE, invocations), (release, answer) -> RELEASED);
+                releases, invocations, run(connections.calls(), RELEASE, invocations), (release, answer) -> RELEASED);
     }
 
     /** A lock that cannot be read counts as held, unless none can be. */
@@ -177,6 +179,17 @@ final class LeaseScripts implements LeaseBatches {
         if (replicated != null) {
             replicated.close();
         }
+        if (connections.isImplicit()) {
+            connections.close();
+        }
+    }
+
+    private List<CompletableFuture<List<?>>> run(RedisDriver redis, Script script, List<Invocation> invocations) {
+        List<CompletableFuture<List<?>>> results = redis.run(script, invocations);
+        if (!isAsynchronous()) {
+            results.forEach(result -> result.handle((answer, failure) -> true).join());
+        }
+        return results;
     }
 
     private <R> List<Invocation> invocations(
@@ -221,10 +234,6 @@ final class LeaseScripts implements LeaseBatches {
     /** The length of the name separates it from the key, whatever they contain. */
     private String key(Resource resource) {
         return prefix + ":lock:" + resource.name().length() + ":" + resource.name() + ":" + resource.key();
-    }
-
-    private static String wakeUp(Resource resource) {
-        return SharedWakeUps.text(SharedWakeUps.EVERYBODY, resource);
     }
 
     private static String micros(Duration duration) {

@@ -17,13 +17,13 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.QueryTimeoutException;
@@ -33,9 +33,6 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 
 /** One connection of Lettuce. It is replaced when it goes silent, which Lettuce itself never notices. */
 final class LettuceDriver implements RedisDriver {
-
-    /** After this time the answers of a slow server of a cluster no longer keep the next batch waiting. */
-    private static final Duration WAIT_FOR_ALL_SERVERS = Duration.ofMillis(250);
 
     private static final Duration REPLICATION = Duration.ofSeconds(1);
 
@@ -58,19 +55,32 @@ final class LettuceDriver implements RedisDriver {
     }
 
     @Override
+    public boolean isAsynchronous() {
+        return true;
+    }
+
+    @Override
     public List<CompletableFuture<List<?>>> run(Script script, List<Invocation> invocations) {
-        return run(open(), script, invocations);
+        CompletableFuture<List<CompletableFuture<List<?>>>> sent = open().handle((open, failure) -> {
+            if (failure != null) {
+                throw translated(cause(failure));
+            }
+            return run(open, script, invocations);
+        });
+        return IntStream.range(0, invocations.size())
+                .mapToObj(i -> sent.thenCompose(answers -> answers.get(i)))
+                .toList();
     }
 
     private List<CompletableFuture<List<?>>> run(Open open, Script script, List<Invocation> invocations) {
         List<CompletableFuture<List<Object>>> sent =
                 invocations.stream().map(each -> send(open, script, each)).toList();
-        Duration wait = isCluster() ? WAIT_FOR_ALL_SERVERS : TIMEOUT;
-        if (!areDoneWithin(wait, sent)) {
-            for (CompletableFuture<?> answer : sent) {
-                Object unused = answer.orTimeout(TIMEOUT.minus(wait).toMillis(), TimeUnit.MILLISECONDS);
-            }
-        }
+        Object unused = withTimeout(CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new)))
+                .whenComplete((all, failure) -> {
+                    if (failure instanceof TimeoutException) {
+                        sent.forEach(answer -> answer.completeExceptionally(failure));
+                    }
+                });
         return sent.stream()
                 .map(answer -> checked(open, answer).<List<?>>thenApply(LettuceDriver::decoded))
                 .toList();
@@ -88,24 +98,9 @@ final class LettuceDriver implements RedisDriver {
                         : CompletableFuture.failedFuture(failure));
     }
 
-    private static boolean areDoneWithin(Duration wait, List<? extends CompletableFuture<?>> answers) {
-        try {
-            CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
-                    .get(wait.toNanos(), TimeUnit.NANOSECONDS);
-            return true;
-        } catch (ExecutionException toldByItsFuture) {
-            return true;
-        } catch (TimeoutException late) {
-            return false;
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new RedisSystemException("Interrupted while Redis was to answer.", interrupted);
-        }
-    }
-
     @Override
     public List<Properties> info(String section) {
-        Open open = open();
+        Open open = translated(open());
         Stream<? extends CompletionStage<String>> answers =
                 open.commands() instanceof RedisAdvancedClusterAsyncCommands<byte[], byte[]> cluster
                         ? cluster.upstream().commands().info(section).stream()
@@ -120,7 +115,7 @@ final class LettuceDriver implements RedisDriver {
             throw RedisDriver.withoutReplicas();
         }
         // Redis counts the replicas that have the writes of one connection
-        Open open = open();
+        Open open = translated(open());
         List<CompletableFuture<List<?>>> answers = run(open, script, invocations);
         return new Replicated(
                 answers, await(open, open.commands().waitForReplication(replicas, REPLICATION.toMillis())));
@@ -165,11 +160,10 @@ final class LettuceDriver implements RedisDriver {
     }
 
     /** Callers that come meanwhile share one attempt to connect. */
-    private Open open() {
-        CompletableFuture<Open> attempt;
+    private CompletableFuture<Open> open() {
         opening.lock();
         try {
-            attempt = current.get();
+            CompletableFuture<Open> attempt = current.get();
             if (attempt == null
                     || attempt.isCompletedExceptionally()
                     || (attempt.isDone() && !attempt.join().connection().isOpen())) {
@@ -177,10 +171,10 @@ final class LettuceDriver implements RedisDriver {
                 attempt = connector.connect();
                 current.set(attempt);
             }
+            return attempt;
         } finally {
             opening.unlock();
         }
-        return translated(attempt);
     }
 
     private <T> T await(Open open, CompletionStage<T> answer) {

@@ -45,10 +45,10 @@ interface RedisDriver extends AutoCloseable {
 
     boolean isCluster();
 
-    /**
-     * Sends all invocations without waiting in between, and blocks until they are answered. In a cluster it may return before a slow server has answered. Texts in answers are
-     * strings, and numbers are longs.
-     */
+    /** Whether {@link #run} returns at once. Its futures then complete on a thread of the client, which must not be blocked. */
+    boolean isAsynchronous();
+
+    /** Sends all invocations without waiting in between. Texts in answers are strings, and numbers are longs. */
     List<CompletableFuture<List<?>>> run(Script script, List<Invocation> invocations);
 
     /** Returns a section of INFO for each server. */

@@ -24,7 +24,6 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
 public final class RedisLeaseStore implements BlockingLeaseStore, AutoCloseable {
 
     private final DedicatedRedisConnections connections;
-    private final boolean ownsConnections;
     private final LeaseScripts scripts;
 
     /**
@@ -35,7 +34,6 @@ public final class RedisLeaseStore implements BlockingLeaseStore, AutoCloseable 
      */
     public RedisLeaseStore(RedisConnectionFactory connections, String prefix, int replicas) {
         this.connections = DedicatedRedisConnections.of(connections);
-        this.ownsConnections = !(connections instanceof DedicatedRedisConnections);
         this.scripts = new LeaseScripts(this.connections, prefix, wakeUps(prefix), replicas);
     }
 
@@ -89,8 +87,5 @@ public final class RedisLeaseStore implements BlockingLeaseStore, AutoCloseable 
     @Override
     public void close() {
         scripts.close();
-        if (ownsConnections) {
-            connections.close();
-        }
     }
 }

@@ -43,6 +43,11 @@ final class TemplateDriver implements RedisDriver {
         return known;
     }
 
+    @Override
+    public boolean isAsynchronous() {
+        return false;
+    }
+
     /** What a pipeline has not answered is sent alone, which loads the script and follows a slot that has moved. */
     @Override
     public List<CompletableFuture<List<?>>> run(Script script, List<Invocation> invocations) {

@@ -24,7 +24,18 @@ local function store(lock, next, others, queue)
 end
 
 -- The empty process means all. Without the right to the channel, waiters poll.
-local function wake(to, wakeUp) redis.pcall('PUBLISH', ARGV[1], to .. wakeUp) end
+local function wake(to, lock)
+  local prefix = #ARGV[1] - #':wake-ups'
+  local length, rest = string.match(lock, '^:lock:(%d+):(.*)$', prefix + 1)
+  -- The key has the length of the name as Java counts it: a character of four bytes is two
+  local left, at = tonumber(length), 1
+  while left > 0 do
+    local byte = string.byte(rest, at)
+    left = left - (byte >= 240 and 2 or 1)
+    at = at + (byte >= 240 and 4 or byte >= 224 and 3 or byte >= 192 and 2 or 1)
+  end
+  redis.pcall('PUBLISH', ARGV[1], to .. '\n' .. string.sub(rest, 1, at - 1) .. '\n' .. string.sub(rest, at + 1))
+end
 
 -- Returns the answer for each lock, or the text of its error
 local function each(width, step)

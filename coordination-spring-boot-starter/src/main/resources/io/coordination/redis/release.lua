@@ -1,7 +1,7 @@
--- The rules are those of io.coordination.jdbc.HandOver. For each lock: ticket, end of the text of a wake-up. Answers 1.
+-- The rules are those of io.coordination.jdbc.HandOver. For each lock: ticket. Answers 1.
 local nowText = text(now)
 
-local function handOver(lock, ticket, wakeUp)
+local function handOver(lock, ticket)
   local row = redis.call('HMGET', lock, 'owner', 'until', 'next', 'others', 'queue')
   local next, others, queue = row[3] or '', row[4] or '0', without(row[5] or '', ticket)
   local isByHolder = row[1] == ticket
@@ -20,16 +20,16 @@ local function handOver(lock, ticket, wakeUp)
       queue = without(queue, next)
     end
     -- Without others at most one instance waits, so no other is woken
-    if next ~= '' or others == '1' then wake(others == '2' and process(next) or '', wakeUp) end
+    if next ~= '' or others == '1' then wake(others == '2' and process(next) or '', lock) end
     if others == '1' then others = '2' end
   end
   store(lock, next, others == '2' and queue == '' and '0' or others, queue)
 end
 
-return each(2, function(lock, ticket, wakeUp)
+return each(1, function(lock, ticket)
   local row = redis.call('HMGET', lock, 'owner', 'next-ticket', 'others')
   if row[1] and (row[2] ~= '0' or row[3] ~= '0') then
-    handOver(lock, ticket, wakeUp)
+    handOver(lock, ticket)
   elseif row[1] == ticket then
     redis.call('HSET', lock, 'owner', '', 'until', nowText)
   end

@@ -107,6 +107,20 @@ class DatabaseSettingsTests {
         everythingButLocksWorks(new DriverManagerDataSource("jdbc:h2:mem:empty-texts;DB_CLOSE_DELAY=-1;MODE=Oracle"));
     }
 
+    @Test
+    void commitsThatDoNotWaitForTheDiskAreReported() {
+        String url = ((PGSimpleDataSource) RealDatabase.POSTGRESQL.unpooled()).getURL()
+                + "&user=postgres&options=-c%20synchronous_commit=";
+
+        assertThat(warning(new DriverManagerDataSource(url + "off"))).contains("synchronous_commit is off");
+        assertThat(warning(new DriverManagerDataSource(url + "local"))).isNull();
+        assertThat(warning(RealDatabase.MARIADB.dataSource())).contains("innodb_flush_log_at_trx_commit is 0");
+    }
+
+    private static String warning(DataSource data) {
+        return new JdbcLeaseStore(data, new LockTable(LockTable.DEFAULT_NAME), PATIENCE, null).warning();
+    }
+
     private void everythingWorks(DataSource data) throws Exception {
         everythingButLocksWorks(data);
         locksAreHeldByOne(new JdbcLeaseStore(data, StoppedClock.newTable(data), PATIENCE, null));

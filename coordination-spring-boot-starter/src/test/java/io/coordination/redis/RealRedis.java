@@ -3,6 +3,7 @@ package io.coordination.redis;
 import io.coordination.stomp.FreePort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import redis.embedded.RedisServer;
 
@@ -10,6 +11,8 @@ import redis.embedded.RedisServer;
 public final class RealRedis {
 
     private static LettuceConnectionFactory connections;
+
+    private static RedisCluster cluster;
 
     private RealRedis() {}
 
@@ -28,6 +31,18 @@ public final class RealRedis {
             }
         }
         return connections;
+    }
+
+    public static synchronized RedisCluster cluster() {
+        if (cluster == null) {
+            try {
+                cluster = new RedisCluster(Files.createTempDirectory("coordination-cluster"));
+                Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(cluster.server)));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return cluster;
     }
 
     private static void stop(RedisServer server) {

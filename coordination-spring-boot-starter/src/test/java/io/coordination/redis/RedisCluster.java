@@ -18,7 +18,7 @@ public final class RedisCluster implements AutoCloseable {
     private static final int LAST_SLOT = 16_383;
 
     private final int port = FreePort.find();
-    private final RedisServer server;
+    final RedisServer server;
 
     /**
      * Starts it.
@@ -29,6 +29,7 @@ public final class RedisCluster implements AutoCloseable {
         server = RedisServer.newRedisServer()
                 .port(port)
                 .setting("cluster-enabled yes")
+                .setting("cluster-announce-ip 127.0.0.1")
                 .setting("cluster-config-file " + folder.resolve("nodes.conf"))
                 .build();
         server.start();

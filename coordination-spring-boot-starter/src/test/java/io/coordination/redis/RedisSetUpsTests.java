@@ -20,6 +20,11 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.dao.DataAccessException;
+import org.springframework.data.redis.connection.RedisConnection;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.connection.RedisStaticMasterReplicaConfiguration;
+import org.springframework.data.redis.connection.jedis.JedisClientConfiguration;
+import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.RedisOperations;
 import org.springframework.data.redis.core.SessionCallback;
@@ -86,6 +91,41 @@ class RedisSetUpsTests {
             assertThat(store.free(seats)).isEqualTo(seats.subList(1, seats.size()));
             store.release(seats.get(0), request(seats.get(0), 1).ticket());
             assertThat(store.free(seats)).isEqualTo(seats);
+        } finally {
+            connections.destroy();
+        }
+    }
+
+    @Test
+    void evictionInAClusterIsReportedWithEitherClient() {
+        LettuceConnectionFactory lettuce = RealRedis.cluster().connections();
+        JedisConnectionFactory jedis = new JedisConnectionFactory(
+                lettuce.getClusterConfiguration(),
+                JedisClientConfiguration.builder()
+                        .readTimeout(Duration.ofMinutes(1))
+                        .build());
+        lettuce.start();
+        jedis.start();
+        try (RedisConnection admin = lettuce.getConnection()) {
+            admin.serverCommands().setConfig("maxmemory-policy", "volatile-lru");
+            admin.serverCommands().setConfig("maxmemory", "1gb");
+            assertThat(List.<RedisConnectionFactory>of(lettuce, jedis))
+                    .allSatisfy(client -> assertThat(new RedisLeaseStore(client, "cluster", 0).warning())
+                            .contains("volatile-lru"));
+            admin.serverCommands().setConfig("maxmemory", "0");
+        } finally {
+            lettuce.destroy();
+            jedis.destroy();
+        }
+    }
+
+    @Test
+    void locksAreOnTheMasterOfAFixedList() {
+        LettuceConnectionFactory connections = new LettuceConnectionFactory(new RedisStaticMasterReplicaConfiguration(
+                "localhost", RealRedis.connections().getPort()));
+        connections.start();
+        try (RedisLeaseStore store = new RedisLeaseStore(connections, order, 0)) {
+            assertThat(store.acquire(request(Resource.named("seat"), 1))).isInstanceOf(AcquireAnswer.Granted.class);
         } finally {
             connections.destroy();
         }

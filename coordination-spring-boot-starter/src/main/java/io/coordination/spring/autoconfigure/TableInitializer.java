@@ -2,6 +2,7 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.InboxTable;
+import io.coordination.jdbc.JdbcLeaseStore;
 import io.coordination.jdbc.LockTable;
 import io.coordination.jdbc.MailboxTable;
 import io.coordination.jdbc.OutboxTable;
@@ -12,6 +13,7 @@ import io.coordination.spring.autoconfigure.CoordinationProperties.SchemaInitial
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLTransientConnectionException;
@@ -51,6 +53,7 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
     private final Table table;
     private final String name;
     private final Runnable precondition;
+    private final boolean isRequired;
     private volatile boolean isLate;
     private volatile boolean isClosed;
 
@@ -83,6 +86,7 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
     TableInitializer(Table table, Jdbc jdbc, DataSource dataSource, Runnable precondition) {
         super(dataSource, settings(table.script, jdbc.initializeSchema()));
         this.precondition = precondition;
+        this.isRequired = jdbc.initializeSchema() == SchemaInitialization.ALWAYS;
         this.table = table;
         this.name = table.name(jdbc);
     }
@@ -116,12 +120,33 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
             create(ours);
         } catch (DataAccessException failure) {
             if (!isAway(failure)) {
-                throw failure;
+                failOrGoOnWithout(failure);
+                return;
             }
             isLate = true;
             log.info("The database does not answer. The table {} is created as soon as it does.", name);
             Workers.onDemand("coordination-tables").execute(() -> createLater(ours));
         }
+    }
+
+    /** An application that has only added the starter must start on any embedded database. */
+    private void failOrGoOnWithout(DataAccessException failure) {
+        try (Connection connection = getDataSource().getConnection()) {
+            JdbcLeaseStore.checkDatabase(connection);
+        } catch (IllegalStateException unsupported) {
+            String reason = "The script of the table " + name
+                    + " is for PostgreSQL, MariaDB, MySQL and H2, and fails on this database."
+                    + " Create the table with your migrations if you need it.";
+            if (isRequired) {
+                throw new InvalidConfigurationPropertyValueException(
+                        "coordination.jdbc.initialize-schema", "always", reason);
+            }
+            log.info(reason);
+            return;
+        } catch (SQLException silent) {
+            failure.addSuppressed(silent);
+        }
+        throw failure;
     }
 
     private void create(Scripts scripts) {

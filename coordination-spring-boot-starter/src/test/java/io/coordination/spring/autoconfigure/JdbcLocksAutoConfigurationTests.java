@@ -5,25 +5,23 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.election.InstanceCoordinator;
+import io.coordination.jdbc.JdbcFencingGuard;
 import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.FencingToken;
 import io.coordination.lock.Lease;
-import io.coordination.lock.LeaseLostException;
-import io.coordination.lock.LeaseState;
+import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.LockStatus;
 import io.coordination.lock.Resource;
+import io.coordination.lock.StaleTokenException;
 import io.coordination.lock.ThreadedLeaseStore;
-import io.coordination.runtime.SystemTimeSource;
 import io.coordination.spring.actuate.CoordinationNode;
-import io.coordination.time.Moment;
-import io.coordination.time.TimeSource;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -31,15 +29,20 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.AbstractDataSource;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -135,36 +138,136 @@ class JdbcLocksAutoConfigurationTests {
     }
 
     @Test
-    void withOneConnectionALeaseIsLostInWordsDuringATransactionAndNothingHangs(CapturedOutput output) {
-        // The short lease must not run out before the transaction has the connection
-        StandingClock clock = new StandingClock();
+    void aTransactionOnTheOnlyConnectionCostsNoLease() {
         context.withPropertyValues(
-                        url("one"), "spring.datasource.hikari.maximum-pool-size=1", "coordination.locks.lease=1s")
-                .withBean(TimeSource.class, () -> clock)
-                .run(started -> {
-                    assertThat(output).contains("The pool has one connection");
-                    TransactionTemplate transaction =
-                            new TransactionTemplate(started.getBean(PlatformTransactionManager.class));
-                    JdbcTemplate jdbc = new JdbcTemplate(started.getBean(DataSource.class));
-                    AtomicReference<Lease> lost = new AtomicReference<>();
-
-                    assertThatExceptionOfType(LeaseLostException.class)
-                            .isThrownBy(() -> started.getBean(DistributedLockManager.class)
-                                    .run(
+                        url("one"), "spring.datasource.hikari.maximum-pool-size=1", "coordination.locks.lease=4s")
+                .run(started -> new TransactionTemplate(started.getBean(PlatformTransactionManager.class))
+                        .executeWithoutResult(status -> {
+                            Lease lease = started.getBean(DistributedLockManager.class)
+                                    .acquireAsync(
                                             SEAT,
-                                            lease -> transaction.executeWithoutResult(status -> {
-                                                jdbc.queryForObject("select 1", Integer.class);
-                                                lost.set(lease);
-                                                clock.start();
-                                                Awaitility.await().until(() -> lease.state() == LeaseState.LOST);
-                                            })))
-                            .withMessageContaining("seat");
+                                            started.getBean(DistributedLockManager.class)
+                                                    .optionsFor(SEAT))
+                                    .join();
 
-                    try (Lease next =
-                            started.getBean(DistributedLockManager.class).acquire(SEAT)) {
-                        assertThat(next.token()).isGreaterThan(lost.get().token());
-                    }
+                            Awaitility.await().until(() -> lease.remaining().toMillis() < 3_500);
+                            Awaitility.await("a renewal")
+                                    .until(() -> lease.remaining().toMillis() > 3_500);
+                            assertThat(lease.closeAndWait()).isTrue();
+                        }));
+    }
+
+    @Test
+    void anUnknownPoolIsUsedWithAWarningAndNamedWhenItIsExhausted(CapturedOutput output) {
+        try (HikariDataSource pool = new HikariDataSource()) {
+            pool.setJdbcUrl("jdbc:h2:mem:unknown-pool");
+            pool.setMaximumPoolSize(1);
+            context.withBean(DataSource.class, () -> new HomeMadePool(pool)).run(started -> {
+                DistributedLockManager locks = started.getBean(DistributedLockManager.class);
+                locks.run(SEAT, lease -> {});
+
+                try (Connection only = pool.getConnection()) {
+                    assertThat(only.isClosed()).isFalse();
+                    assertThatExceptionOfType(LockNotAcquiredException.class)
+                            .isThrownBy(() -> locks.acquire(SEAT, ONCE.withWaitAtMost(Duration.ofMillis(500))))
+                            .withMessageContainingAll(
+                                    "The connection pool " + HomeMadePool.class.getName(), "exhausted")
+                            .withMessageNotContaining("check the store");
+                }
+                assertThat(output.getAll()).containsOnlyOnce("Locks cannot open connections of their own");
+            });
+        }
+    }
+
+    @Test
+    void aDataSourceThatIsSetAsideForLocksIsUsedAsItIs() {
+        AtomicInteger taken = new AtomicInteger();
+        context.withPropertyValues("coordination.jdbc.data-source=forLocks")
+                .withBean(
+                        "business",
+                        DataSource.class,
+                        () -> new DriverManagerDataSource("jdbc:h2:mem:business"),
+                        bean -> bean.setPrimary(true))
+                .withBean(
+                        "forLocks",
+                        DataSource.class,
+                        () ->
+                                new DelegatingDataSource(
+                                        new DriverManagerDataSource("jdbc:h2:mem:aside;DB_CLOSE_DELAY=-1")) {
+                                    @Override
+                                    public Connection getConnection() throws SQLException {
+                                        taken.incrementAndGet();
+                                        return super.getConnection();
+                                    }
+                                })
+                .run(started -> {
+                    taken.set(0);
+                    started.getBean(DistributedLockManager.class).run(SEAT, lease -> {});
+                    assertThat(taken).hasValue(2);
                 });
+    }
+
+    @Test
+    void connectionDetailsAreFollowed(CapturedOutput output) {
+        JdbcConnectionDetails details = new JdbcConnectionDetails() {
+            @Override
+            public String getUsername() {
+                return "shop";
+            }
+
+            @Override
+            public String getPassword() {
+                return "secret";
+            }
+
+            @Override
+            public String getJdbcUrl() {
+                return "jdbc:h2:mem:details;DB_CLOSE_DELAY=-1";
+            }
+        };
+        context.withPropertyValues(url("overridden"))
+                .withBean(JdbcConnectionDetails.class, () -> details)
+                .run(started -> {
+                    started.getBean(DistributedLockManager.class).run(SEAT, lease -> {});
+
+                    assertThat(new JdbcTemplate(started.getBean(DataSource.class))
+                                    .queryForList("select lock_key from coordination_lock", String.class))
+                            .containsExactly("12");
+                    assertThat(output).doesNotContain("Locks cannot open connections of their own");
+                });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"always", "never"})
+    void anUnsupportedDatabaseIsRefusedBeforeAnyTableIsCreated(String initialization) {
+        String database = "jdbc:hsqldb:mem:unsupported";
+        context.withConfiguration(
+                        AutoConfigurations.of(JdbcFencingAutoConfiguration.class, JdbcInboxAutoConfiguration.class))
+                .withPropertyValues(
+                        "spring.datasource.url=" + database, "coordination.jdbc.initialize-schema=" + initialization)
+                .run(failed -> assertThat(failed)
+                        .getFailure()
+                        .rootCause()
+                        .isInstanceOfSatisfying(
+                                InvalidConfigurationPropertyValueException.class,
+                                e -> assertThat(e.getReason()).contains("not on HSQL Database Engine")));
+
+        assertThat(new JdbcTemplate(new DriverManagerDataSource(database, "sa", ""))
+                        .queryForList("select table_name from information_schema.tables where table_schema = 'PUBLIC'"))
+                .isEmpty();
+    }
+
+    @Test
+    void withoutLocksInItAnUnsupportedDatabaseStillHasAGuard() {
+        context.withConfiguration(AutoConfigurations.of(JdbcFencingAutoConfiguration.class))
+                .withPropertyValues("spring.datasource.url=jdbc:hsqldb:mem:guarded", "coordination.store=local")
+                .run(started -> new TransactionTemplate(started.getBean(PlatformTransactionManager.class))
+                        .executeWithoutResult(status -> {
+                            JdbcFencingGuard guard = started.getBean(JdbcFencingGuard.class);
+                            guard.check(SEAT, new FencingToken(9));
+                            assertThatExceptionOfType(StaleTokenException.class)
+                                    .isThrownBy(() -> guard.check(SEAT, new FencingToken(8)));
+                        }));
     }
 
     @Test
@@ -204,22 +307,22 @@ class JdbcLocksAutoConfigurationTests {
                                         .contains("coordination_lock", "lock.sql", "initialize-schema")));
     }
 
-    /** Stands still until it is started, and then runs as the clock of this machine. */
-    private static final class StandingClock implements TimeSource {
+    private static final class HomeMadePool extends AbstractDataSource {
 
-        private final TimeSource real = new SystemTimeSource();
-        private final Moment first = real.now();
-        private volatile long startedAt = Long.MAX_VALUE;
+        private final DataSource pool;
 
-        void start() {
-            startedAt = real.nanos();
+        HomeMadePool(DataSource pool) {
+            this.pool = pool;
         }
 
         @Override
-        public Moment now() {
-            long now = real.nanos();
-            long passed = now - Math.min(now, startedAt);
-            return new Moment(first.nanos() + passed, first.micros() + passed / 1_000);
+        public Connection getConnection() throws SQLException {
+            return pool.getConnection();
+        }
+
+        @Override
+        public Connection getConnection(String username, String password) throws SQLException {
+            return getConnection();
         }
     }
 }

@@ -22,7 +22,7 @@ class StripeTests {
     private final VirtualTime time = new VirtualTime();
     private final Census census = new Census(1_000, 1_000);
     private final EffectRunner runner =
-            new EffectRunner(new LocalLeaseStore(time), List.of(), census, resource -> this.stripe);
+            new EffectRunner(new LocalLeaseStore(time), List.of(), census, resource -> this.stripe, time);
     private final Alarm alarm = new Alarm(time, () -> this.stripe.tick());
     private final Stripe stripe =
             new Stripe(time, new Tickets(ME, new HybridClock()), null, runner::run, alarm, census);

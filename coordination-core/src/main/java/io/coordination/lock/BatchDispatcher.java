@@ -1,0 +1,297 @@
+package io.coordination.lock;
+
+import io.coordination.lock.BatchSender.Sent;
+import io.coordination.lock.CallQueue.Batch;
+import io.coordination.lock.CallQueue.Limits;
+import io.coordination.lock.CallQueue.Reply;
+import io.coordination.runtime.InterruptibleThread;
+import io.coordination.time.Alarm;
+import io.coordination.time.Scheduler;
+import io.coordination.time.TimeSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs a {@link CallQueue} under a lock: sends its batches on the threads of an executor, and tells its replies. Safe for any thread. */
+final class BatchDispatcher {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+
+    /** After this time, a slow server of a cluster keeps neither the other answers of its batch nor the next batch waiting. */
+    private static final long WAIT_FOR_WHOLE_BATCH = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** Hears how calls end. */
+    interface Listener {
+
+        /** @param failure null if a request of the call was answered */
+        void ended(@Nullable Throwable failure);
+
+        /** Returns the cause that callers are told when their deadline has passed. */
+        Throwable timedOut();
+    }
+
+    /** A batch whose call has returned before all its answers. */
+    private record Flight(Batch batch, List<Sent> sent, long waitEnds) {}
+
+    private final BatchSender sender;
+    private final Limits limits;
+    private final Executor threads;
+    private final TimeSource time;
+    private final Listener listener;
+
+    /** One for all calls: a timer for each would cost more than the call of a quick store. */
+    private final Alarm alarm;
+
+    private final CompletableFuture<Boolean> drained = new CompletableFuture<>();
+    private final ReentrantLock lock = new ReentrantLock();
+
+    // Guarded by the lock
+    private final CallQueue queue;
+    private final List<Flight> flights = new ArrayList<>();
+    private int workers;
+    private boolean isWorkerStarting;
+    private boolean isClosed;
+    private long requests;
+    private long batches;
+    private long timeouts;
+    private long rejections;
+
+    /** @param threads run one task more than the limit of batches at once */
+    BatchDispatcher(
+            BatchSender sender,
+            Limits limits,
+            Executor threads,
+            TimeSource time,
+            Scheduler scheduler,
+            Listener listener) {
+        this.sender = sender;
+        this.limits = limits;
+        this.threads = threads;
+        this.time = time;
+        this.listener = listener;
+        this.queue = new CallQueue(limits);
+        this.alarm = new Alarm(scheduler, this::tick);
+    }
+
+    void submit(StoreCall call) {
+        StoreCall.Caller caller = call.latestCaller();
+        boolean isAdded;
+        boolean needsWorker;
+        lock.lock();
+        try {
+            long now = time.nanos();
+            isAdded = !isClosed && queue.add(call, now);
+            rejections += isAdded ? 0 : 1;
+            needsWorker = reserveWorker(now);
+        } finally {
+            lock.unlock();
+        }
+        if (isAdded) {
+            alarm.ringNoLaterThan(caller.deadline);
+        } else {
+            Throwable full = new RejectedExecutionException(
+                    "More than " + limits.waiting() + " calls wait for the store, or it is closed.");
+            listener.ended(full);
+            caller.reply.accept(StoreCall.unknown(call.kind, full));
+        }
+        startWorker(needsWorker);
+    }
+
+    boolean renewalsAreBehind() {
+        return locked(() -> queue.renewalsAreBehind(time.nanos()));
+    }
+
+    StoreCounts counts() {
+        return locked(() -> new StoreCounts(queue.size(), requests, batches, timeouts, rejections));
+    }
+
+    /** Takes no more calls. Waits until the earlier ones are answered, but no longer than for any answer. */
+    void close() {
+        try {
+            if (!locked(this::stop)) {
+                drained.get(limits.timeout().toNanos(), TimeUnit.NANOSECONDS);
+            }
+        } catch (ExecutionException | TimeoutException late) {
+            log.debug("The store has not answered all calls before it was closed", late);
+        } catch (InterruptedException interrupted) {
+            InterruptibleThread.interruptAgain();
+        }
+        alarm.close();
+    }
+
+    /** Returns whether no call is left. */
+    private boolean stop() {
+        isClosed = true;
+        return queue.isIdle();
+    }
+
+    /** One worker starts at a time, and takes what has arrived by then. */
+    private boolean reserveWorker(long now) {
+        if (isWorkerStarting || workers > limits.batches() || !queue.hasBatch(now)) {
+            return false;
+        }
+        isWorkerStarting = true;
+        workers++;
+        return true;
+    }
+
+    private void startWorker(boolean isReserved) {
+        try {
+            if (isReserved) {
+                threads.execute(this::work);
+            }
+        } catch (RejectedExecutionException closed) {
+            log.debug("Calls of the store are left after it was closed", closed);
+        }
+    }
+
+    private void work() {
+        for (Batch batch = take(true); batch != null; batch = take(false)) {
+            List<Sent> sent = sender.send(batch);
+            CompletableFuture<?>[] open = sent.stream()
+                    .map(Sent::answer)
+                    .filter(answer -> !answer.isDone())
+                    .toArray(CompletableFuture<?>[]::new);
+            if (open.length == 0) {
+                tell(noteAnswers(batch, sent));
+            } else {
+                Flight flight = new Flight(batch, sent, time.nanos() + WAIT_FOR_WHOLE_BATCH);
+                boolean unused = locked(() -> flights.add(flight));
+                alarm.ringNoLaterThan(flight.waitEnds());
+                Object unusedStage = CompletableFuture.allOf(open).whenComplete((all, failure) -> land(flight));
+            }
+        }
+    }
+
+    /** Returns null if this worker ends. */
+    private @Nullable Batch take(boolean isFirst) {
+        Batch batch;
+        boolean needsWorker;
+        lock.lock();
+        try {
+            isWorkerStarting &= !isFirst;
+            long now = time.nanos();
+            batch = queue.take(now);
+            if (batch == null) {
+                workers--;
+                completeIfDrained();
+                return null;
+            }
+            batches++;
+            requests += batch.calls().size();
+            needsWorker = sender.blocks() && reserveWorker(now);
+        } finally {
+            lock.unlock();
+        }
+        startWorker(needsWorker);
+        return batch;
+    }
+
+    /** Frees the place of a batch, and tells the answers that it has. Others are told when they come. */
+    private void land(Flight flight) {
+        if (!locked(() -> flights.removeIf(each -> each == flight))) {
+            return;
+        }
+        Map<Boolean, List<Sent>> byDone = flight.sent().stream()
+                .collect(Collectors.partitioningBy(sent -> sent.answer().isDone()));
+        sendAndTell(noteAnswers(flight.batch(), byDone.getOrDefault(true, List.of())));
+        for (Sent late : byDone.getOrDefault(false, List.of())) {
+            Object unused =
+                    late.answer().whenComplete((answer, failure) -> sendAndTell(noteAnswers(null, List.of(late))));
+        }
+    }
+
+    private void sendAndTell(List<Reply> replies) {
+        startWorker(locked(() -> reserveWorker(time.nanos())));
+        tell(replies);
+    }
+
+    /** @param ended the batch that gives up its place; null for an answer that came after that */
+    private List<Reply> noteAnswers(@Nullable Batch ended, List<Sent> answered) {
+        List<Object> answers = new ArrayList<>(answered.size());
+        Throwable failure = null;
+        boolean hasSuccess = false;
+        for (Sent sent : answered) {
+            try {
+                answers.add(Objects.requireNonNull(sent.answer().join(), "The store has returned no answer."));
+                hasSuccess = true;
+            } catch (RuntimeException failed) {
+                failure =
+                        failed instanceof CompletionException && failed.getCause() != null ? failed.getCause() : failed;
+                answers.add(StoreCall.unknown(sent.call().kind, failure));
+            }
+        }
+        if (!answered.isEmpty()) {
+            listener.ended(hasSuccess ? null : failure);
+        }
+        return locked(() -> {
+            List<Reply> replies = new ArrayList<>(answered.size());
+            for (int i = 0; i < answered.size(); i++) {
+                queue.answered(answered.get(i).call(), answers.get(i), replies);
+            }
+            if (ended != null) {
+                queue.returned(ended);
+            }
+            completeIfDrained();
+            return replies;
+        });
+    }
+
+    private void completeIfDrained() {
+        if (isClosed && queue.isIdle()) {
+            drained.complete(true);
+        }
+    }
+
+    private long tick() {
+        long now = time.nanos();
+        locked(() -> flights.stream().filter(flight -> flight.waitEnds() <= now).toList())
+                .forEach(this::land);
+        if (locked(queue::due) <= now) {
+            Throwable timeout = listener.timedOut();
+            tell(locked(() -> {
+                List<Reply> replies = new ArrayList<>();
+                queue.expire(now, timeout, replies);
+                timeouts += replies.size();
+                return replies;
+            }));
+        }
+        return locked(() -> flights.stream().mapToLong(Flight::waitEnds).reduce(queue.due(), Math::min));
+    }
+
+    private static void tell(List<Reply> replies) {
+        for (Reply reply : replies) {
+            try {
+                reply.caller().reply.accept(reply.answer());
+            } catch (RuntimeException | Error broken) {
+                log.error(
+                        "The answer {} could not be handled. Later steps still run. Please report this as a bug.",
+                        reply.answer(),
+                        broken);
+            }
+        }
+    }
+
+    private <T> T locked(Supplier<T> step) {
+        lock.lock();
+        try {
+            return step.get();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

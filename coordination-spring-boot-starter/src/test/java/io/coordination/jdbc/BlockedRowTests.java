@@ -1,0 +1,70 @@
+package io.coordination.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+
+import io.coordination.lock.LeaseBatches;
+import io.coordination.lock.LeaseRequest;
+import io.coordination.lock.RenewAnswer;
+import io.coordination.lock.Resource;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+/** An operator has changed the row of one lock, and has not committed. */
+@ParameterizedClass
+@EnumSource(RealDatabase.class)
+@Timeout(120)
+class BlockedRowTests {
+
+    private final RealDatabase database;
+
+    BlockedRowTests(RealDatabase database) {
+        this.database = database;
+    }
+
+    @Test
+    void onlyThatLockFailsUntilTheRowIsFree() throws Exception {
+        LockTable table = StoppedClock.newTable(database.dataSource());
+        List<LeaseRequest> held = IntStream.range(0, 10)
+                .mapToObj(seat -> StoreAtHand.request(Resource.of("seat", "" + seat), "a"))
+                .toList();
+        try (DedicatedConnections connections = new DedicatedConnections(database.dataSource(), table);
+                Connection operator = database.dataSource().getConnection()) {
+            LeaseBatches batches = new JdbcLeaseStore(connections, table, Duration.ofSeconds(60), null).batches();
+            batches.acquire(held);
+            JdbcTemplate console = new JdbcTemplate(new SingleConnectionDataSource(operator, true));
+            String id =
+                    console.queryForObject("select id from " + table.name() + " where lock_key = '3'", String.class);
+            operator.setAutoCommit(false);
+            console.update("update " + table.name() + " set thread = 'operator' where id = ?", id);
+
+            assertOnlyTheFourthFails(batches.renew(held));
+            assertOnlyTheFourthFails(batches.acquire(held));
+            assertOnlyTheFourthFails(
+                    batches.release(held.stream().map(StoreAtHand::releaseOf).toList()));
+
+            operator.rollback();
+            assertThat(batches.renew(held))
+                    .map(answer -> answer.join() instanceof RenewAnswer.Renewed)
+                    .containsOnlyOnce(true);
+        }
+    }
+
+    private static void assertOnlyTheFourthFails(List<? extends CompletableFuture<?>> answers) {
+        assertThat(answers)
+                .filteredOn(CompletableFuture::isCompletedExceptionally)
+                .hasSize(1);
+        assertThatException()
+                .isThrownBy(answers.get(3)::join)
+                .withMessageContaining("Another transaction has locked the row of the lock \"seat\" [3]");
+    }
+}

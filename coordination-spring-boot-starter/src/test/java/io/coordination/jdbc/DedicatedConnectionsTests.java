@@ -1,0 +1,315 @@
+package io.coordination.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+
+import com.alibaba.druid.pool.DruidDataSource;
+import com.mchange.v2.c3p0.ComboPooledDataSource;
+import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.util.Credentials;
+import io.coordination.jdbc.ConnectionPool.Purpose;
+import io.coordination.lock.AcquireAnswer;
+import io.coordination.lock.LeaseRequest;
+import io.coordination.lock.RenewAnswer;
+import io.coordination.lock.Resource;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.apache.commons.dbcp2.BasicDataSource;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.ds.PGSimpleDataSource;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+
+/** Each pool has one connection, as a user of PostgreSQL whose table is in a schema that only the pool's settings name. */
+@ExtendWith(OutputCaptureExtension.class)
+@Timeout(120)
+class DedicatedConnectionsTests {
+
+    private static final LockTable TABLE = new LockTable("dedicated");
+    private static final String IN_SCHEMA = "set search_path to hidden";
+    private static final JdbcTemplate ADMIN = new JdbcTemplate(RealDatabase.POSTGRESQL.dataSource());
+    private static final String URL =
+            ((PGSimpleDataSource) RealDatabase.POSTGRESQL.unpooled()).getURL().replaceFirst("\\?.*", "");
+
+    private final String user = "user_" + UUID.randomUUID().toString().substring(0, 8);
+    private final List<AutoCloseable> opened = new ArrayList<>();
+
+    @BeforeAll
+    static void createTable() {
+        ADMIN.execute("create schema hidden");
+        RealDatabase.run(
+                RealDatabase.POSTGRESQL.dataSource(),
+                LockTable.SCRIPT,
+                sql -> sql.replace(LockTable.DEFAULT_NAME, "hidden.dedicated"));
+    }
+
+    @BeforeEach
+    void createUser() {
+        ADMIN.execute("create role " + user + " login superuser");
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        for (AutoCloseable each : opened) {
+            each.close();
+        }
+    }
+
+    static Stream<Named<Function<DedicatedConnectionsTests, DataSource>>> pools() {
+        return Stream.of(
+                Named.of("HikariCP with init SQL", test -> test.hikari(pool -> pool.setConnectionInitSql(IN_SCHEMA))),
+                Named.of(
+                        "HikariCP with a schema, without auto-commit",
+                        test -> test.hikari(pool -> {
+                            pool.setSchema("hidden");
+                            pool.setAutoCommit(false);
+                        })),
+                Named.of("HikariCP with properties of the driver", DedicatedConnectionsTests::hikari),
+                Named.of(
+                        "HikariCP with a DataSource class",
+                        test -> test.hikari(pool -> {
+                            pool.setJdbcUrl(null);
+                            pool.setDataSourceClassName(PGSimpleDataSource.class.getName());
+                            pool.addDataSourceProperty("url", URL + "?currentSchema=hidden");
+                        })),
+                Named.of(
+                        "lazy and transaction-aware proxies",
+                        test -> new TransactionAwareDataSourceProxy(new LazyConnectionDataSourceProxy(test.hikari()))),
+                Named.of("an AOP proxy", test -> (DataSource) new ProxyFactory(test.hikari()).getProxy()),
+                Named.of("routing with a default", DedicatedConnectionsTests::routing),
+                Named.of("Tomcat", DedicatedConnectionsTests::tomcat),
+                Named.of("DBCP", DedicatedConnectionsTests::dbcp),
+                Named.of("c3p0", DedicatedConnectionsTests::c3p0),
+                Named.of("Druid", DedicatedConnectionsTests::druid));
+    }
+
+    @ParameterizedTest
+    @MethodSource("pools")
+    void locksWorkWhileThePoolIsExhausted(Function<DedicatedConnectionsTests, DataSource> pool, CapturedOutput output)
+            throws Exception {
+        DataSource application = pool.apply(this);
+        JdbcLeaseStore store = store(application);
+
+        try (Connection only = application.getConnection()) {
+            only.createStatement().close();
+            takeRenewAndRelease(store);
+        }
+
+        assertThat(output).doesNotContain("cannot open connections of their own");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"setter", "provider", "getter"})
+    void newCredentialsAreUsedWhenTheOldOnesAreRevoked(String way, CapturedOutput output) throws Exception {
+        AtomicReference<String> current = new AtomicReference<>(user);
+        HikariDataSource pool = configured(way.equals("getter") ? new RotatingPool(current) : new HikariDataSource());
+        pool.setSchema("hidden");
+        if (way.equals("provider")) {
+            pool.setCredentialsProvider(() -> Credentials.of(current.get(), "secret"));
+        }
+        JdbcLeaseStore store = store(pool);
+
+        ADMIN.execute("create role " + user + "_new login superuser");
+        current.set(user + "_new");
+        if (way.equals("setter")) {
+            pool.getHikariConfigMXBean().setUsername(current.get());
+        }
+        ADMIN.execute("alter role " + user + " nologin");
+        ADMIN.queryForList("select pg_terminate_backend(pid, 60000) from pg_stat_activity where usename = ?", user);
+
+        Awaitility.await().ignoreExceptions().untilAsserted(() -> takeRenewAndRelease(store));
+        assertThat(output).doesNotContain("cannot open connections of their own");
+    }
+
+    @Test
+    void aWrapperThatChangesTheSchemaIsNotBypassed(CapturedOutput output) throws Exception {
+        JdbcLeaseStore store = store(new DelegatingDataSource(hikari(pool -> {})) {
+            @Override
+            public Connection getConnection() throws SQLException {
+                Connection connection = super.getConnection();
+                connection.setSchema("hidden");
+                return connection;
+            }
+        });
+
+        takeRenewAndRelease(store);
+
+        assertThat(output.getAll()).containsOnlyOnce("leads to another database or schema");
+    }
+
+    @Test
+    void thePoolIsUsedWhenTheDatabaseRefusesAFurtherLogin(CapturedOutput output) throws Exception {
+        DataSource pool = hikari();
+        DedicatedConnections connections = new DedicatedConnections(pool, TABLE);
+        connections.getConnection().close();
+        ADMIN.execute("alter role " + user + " nologin");
+
+        takeRenewAndRelease(new JdbcLeaseStore(connections, TABLE, Duration.ofSeconds(30), null));
+
+        assertThat(output.getAll()).containsOnlyOnce("the database refuses a further connection");
+    }
+
+    @Test
+    void oneOfThreeConnectionsStaysFreeForRenewalsAndIdleOnesAreClosed() throws Exception {
+        List<Connection> all = new CopyOnWriteArrayList<>();
+        ConnectionPool pool = new ConnectionPool(
+                () -> {
+                    Connection connection = RealDatabase.H2.unpooled().getConnection();
+                    all.add(connection);
+                    return connection;
+                },
+                Duration.ofMillis(50));
+
+        pool.use(
+                Purpose.OTHER,
+                Duration.ZERO,
+                first -> pool.use(Purpose.OTHER, Duration.ZERO, second -> {
+                    assertThatException().isThrownBy(() -> pool.use(Purpose.OTHER, Duration.ZERO, third -> third));
+                    return pool.use(
+                            Purpose.RENEWAL,
+                            Duration.ZERO,
+                            third -> assertThatException()
+                                    .isThrownBy(() -> pool.use(Purpose.RENEWAL, Duration.ZERO, fourth -> fourth)));
+                }));
+
+        assertThat(all).hasSize(3);
+        for (Connection connection : all) {
+            Awaitility.await().until(connection::isClosed);
+        }
+    }
+
+    private JdbcLeaseStore store(DataSource application) throws SQLException {
+        DedicatedConnections connections = new DedicatedConnections(application, TABLE);
+        opened.add(connections);
+        JdbcLeaseStore store = new JdbcLeaseStore(connections, TABLE, Duration.ofSeconds(30), null);
+        store.check();
+        return store;
+    }
+
+    private static void takeRenewAndRelease(JdbcLeaseStore store) throws SQLException {
+        LeaseRequest request =
+                StoreAtHand.request(Resource.of("seat", UUID.randomUUID().toString()), "a");
+        assertThat(store.acquire(request)).isInstanceOf(AcquireAnswer.Granted.class);
+        assertThat(store.renew(request)).isInstanceOf(RenewAnswer.Renewed.class);
+        store.release(request.resource(), request.ticket());
+        assertThat(ADMIN.queryForList(
+                        "select owner from hidden.dedicated where lock_key = ?",
+                        String.class,
+                        request.resource().key()))
+                .containsExactly("");
+    }
+
+    private DataSource hikari() {
+        return hikari(pool -> pool.addDataSourceProperty("currentSchema", "hidden"));
+    }
+
+    private DataSource hikari(Consumer<HikariDataSource> settings) {
+        HikariDataSource pool = configured(new HikariDataSource());
+        settings.accept(pool);
+        return pool;
+    }
+
+    private HikariDataSource configured(HikariDataSource pool) {
+        pool.setJdbcUrl(URL);
+        pool.setUsername(user);
+        pool.setMaximumPoolSize(1);
+        opened.add(pool);
+        return pool;
+    }
+
+    private DataSource routing() {
+        AbstractRoutingDataSource routing = new AbstractRoutingDataSource() {
+            @Override
+            protected Object determineCurrentLookupKey() {
+                return "primary";
+            }
+        };
+        routing.setTargetDataSources(Map.of("primary", hikari()));
+        routing.afterPropertiesSet();
+        return routing;
+    }
+
+    private DataSource tomcat() {
+        var pool = new org.apache.tomcat.jdbc.pool.DataSource();
+        pool.setUrl(URL);
+        pool.setDriverClassName("org.postgresql.Driver");
+        pool.setUsername(user);
+        pool.setInitSQL(IN_SCHEMA);
+        pool.setInitialSize(1);
+        pool.setMaxActive(1);
+        opened.add(pool::close);
+        return pool;
+    }
+
+    private DataSource dbcp() {
+        BasicDataSource pool = new BasicDataSource();
+        pool.setUrl(URL);
+        pool.addConnectionProperty("user", user);
+        pool.setConnectionInitSqls(List.of(IN_SCHEMA));
+        pool.setMaxTotal(1);
+        opened.add(pool);
+        return pool;
+    }
+
+    private DataSource c3p0() {
+        ComboPooledDataSource pool = new ComboPooledDataSource();
+        pool.setJdbcUrl(URL + "?currentSchema=hidden");
+        pool.setUser(user);
+        pool.setMinPoolSize(1);
+        pool.setInitialPoolSize(1);
+        pool.setMaxPoolSize(1);
+        opened.add(pool::close);
+        return pool;
+    }
+
+    private DataSource druid() {
+        DruidDataSource pool = new DruidDataSource();
+        pool.setUrl(URL);
+        pool.setUsername(user);
+        pool.setConnectionInitSqls(List.of(IN_SCHEMA));
+        pool.setMaxActive(1);
+        opened.add(pool);
+        return pool;
+    }
+
+    private static final class RotatingPool extends HikariDataSource {
+
+        private final AtomicReference<String> user;
+
+        RotatingPool(AtomicReference<String> user) {
+            this.user = user;
+        }
+
+        @Override
+        public Credentials getCredentials() {
+            return Credentials.of(user.get(), "secret");
+        }
+    }
+}

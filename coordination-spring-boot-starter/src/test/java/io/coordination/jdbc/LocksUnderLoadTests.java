@@ -1,0 +1,78 @@
+package io.coordination.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import io.coordination.annotation.WithLock;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Two copies with default settings. On a database, they share a pool of ten connections. */
+@Timeout(120)
+class LocksUnderLoadTests {
+
+    @RegisterExtension
+    final CopiesOnAStore copies = new CopiesOnAStore();
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    @Import(Carts.class)
+    static class Shop {}
+
+    static class Carts {
+
+        @WithLock(name = "cart", key = "#id", waitAtMost = "0s")
+        public int change(int id) {
+            return id;
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"H2", "POSTGRESQL", "MARIADB", "REDIS"})
+    void callsInTurnAndTransactionsThatFillThePoolAreAllServed(String store) throws Exception {
+        List<ConfigurableApplicationContext> both = Stream.of("a", "b")
+                .map(node -> copies.start(store, List.of(Shop.class), "--coordination.node-id=" + node))
+                .toList();
+        for (int call = 0; call < 100; call++) {
+            assertThat(both.get(call % 2).getBean(Carts.class).change(7)).isEqualTo(7);
+        }
+
+        TransactionTemplate transaction = both.get(0).getBean(TransactionTemplate.class);
+        CountDownLatch poolIsFull = new CountDownLatch(10);
+        ExecutorService threads = Executors.newFixedThreadPool(50);
+        List<Future<Integer>> results = threads.invokeAll(IntStream.range(0, 50)
+                .<Callable<Integer>>mapToObj(id -> () -> transaction.execute(status -> {
+                    poolIsFull.countDown();
+                    assertThatCode(poolIsFull::await).doesNotThrowAnyException();
+                    return both.get(0).getBean(Carts.class).change(id);
+                }))
+                .toList());
+        threads.shutdown();
+
+        assertThat(results)
+                .map(Future::get)
+                .isEqualTo(IntStream.range(0, 50).boxed().toList());
+        assertThat(both.get(0)
+                        .getBean(MeterRegistry.class)
+                        .get("coordination.store.requests")
+                        .functionCounter()
+                        .count())
+                .isGreaterThanOrEqualTo(200);
+    }
+}

@@ -1,0 +1,149 @@
+package io.coordination.jdbc;
+
+import io.coordination.ProcessId;
+import io.coordination.lock.BlockingLeaseStore;
+import io.coordination.lock.Holder;
+import io.coordination.lock.LeaseBatches;
+import io.coordination.lock.LeaseRelease;
+import io.coordination.lock.LeaseRequest;
+import io.coordination.lock.Resource;
+import io.coordination.lock.SharedWakeUps;
+import io.coordination.lock.Ticket;
+import io.coordination.redis.DedicatedRedisConnections;
+import io.coordination.redis.RealRedis;
+import io.coordination.redis.RedisLeaseStore;
+import io.coordination.time.Moment;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.data.redis.connection.RedisConnection;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.connection.jedis.JedisClientConfiguration;
+import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** A lease store on a real server, with a table or a prefix of its own, and the receivers of the wake-ups that it has sent. */
+final class StoreAtHand {
+
+    enum Kind {
+        H2,
+        POSTGRESQL,
+        MARIADB,
+        REDIS,
+        JEDIS,
+        REDIS_CLUSTER,
+        JEDIS_CLUSTER
+    }
+
+    private static final AtomicLong TICKETS = new AtomicLong(1_700_000_000_000_000L);
+    private static final Map<Kind, RedisConnectionFactory> CLIENTS = new EnumMap<>(Kind.class);
+    private static final String END = "end";
+
+    final BlockingLeaseStore store;
+    final LeaseBatches batches;
+
+    private final BlockingQueue<String> wakeUps = new LinkedBlockingQueue<>();
+    private final Runnable sendEnd;
+    private final Consumer<Resource> spoil;
+    private final AutoCloseable connections;
+
+    StoreAtHand(Kind kind) {
+        if (kind.compareTo(Kind.REDIS) < 0) {
+            DataSource pool = RealDatabase.valueOf(kind.name()).dataSource();
+            LockTable table = StoppedClock.newTable(pool);
+            DedicatedConnections dedicated = new DedicatedConnections(pool, table);
+            store = new JdbcLeaseStore(
+                    dedicated,
+                    table,
+                    Duration.ofSeconds(30),
+                    new SharedWakeUps(new ProcessId("test", 1), wakeUps::add));
+            sendEnd = () -> wakeUps.add(END);
+            spoil = resource -> new JdbcTemplate(pool)
+                    .execute("alter table " + table.name() + " add check (lock_key <> '" + resource.key() + "')");
+            connections = dedicated;
+        } else {
+            String prefix = "bätch:" + UUID.randomUUID();
+            DedicatedRedisConnections dedicated = new DedicatedRedisConnections(client(kind));
+            store = new RedisLeaseStore(dedicated, prefix, 0);
+            RedisConnectionFactory lettuce = client(kind.name().endsWith("CLUSTER") ? Kind.REDIS_CLUSTER : Kind.REDIS);
+            RedisConnection listening = lettuce.getConnection();
+            listening.subscribe(
+                    (message, pattern) -> wakeUps.add(new String(message.getBody(), StandardCharsets.UTF_8)),
+                    (prefix + ":wake-ups").getBytes(StandardCharsets.UTF_8));
+            StringRedisTemplate redis = new StringRedisTemplate(lettuce);
+            sendEnd = () -> redis.convertAndSend(prefix + ":wake-ups", END);
+            spoil = resource -> redis.opsForValue().set(prefix + ":lock:4:seat:" + resource.key(), "no hash");
+            connections = () -> {
+                listening.close();
+                dedicated.close();
+            };
+        }
+        batches = store.batches();
+    }
+
+    private static RedisConnectionFactory client(Kind kind) {
+        if (!CLIENTS.containsKey(kind)) {
+            // By default Jedis gives up after two seconds
+            JedisClientConfiguration patient = JedisClientConfiguration.builder()
+                    .connectTimeout(Duration.ofMinutes(1))
+                    .readTimeout(Duration.ofMinutes(1))
+                    .usePooling()
+                    .build();
+            RedisConnectionFactory client = switch (kind) {
+                case JEDIS -> new JedisConnectionFactory(RealRedis.connections().getStandaloneConfiguration(), patient);
+                case REDIS_CLUSTER -> RealRedis.cluster().connections();
+                case JEDIS_CLUSTER ->
+                    new JedisConnectionFactory(RealRedis.cluster().connections().getClusterConfiguration(), patient);
+                default -> RealRedis.connections();
+            };
+            ((SmartLifecycle) client).start();
+            CLIENTS.put(kind, client);
+        }
+        return CLIENTS.get(kind);
+    }
+
+    /** With a ticket that is later than all before. */
+    static LeaseRequest request(Resource resource, String node) {
+        ProcessId process = new ProcessId(node, 1);
+        return new LeaseRequest(
+                resource,
+                new Ticket(TICKETS.incrementAndGet(), process),
+                Duration.ofHours(1),
+                new Holder(process, "main"),
+                new Moment(0, 0));
+    }
+
+    static LeaseRelease releaseOf(LeaseRequest request) {
+        return new LeaseRelease(request.resource(), request.ticket());
+    }
+
+    /** Makes the server refuse each acquisition of a lock with the name seat. */
+    void spoil(Resource resource) {
+        spoil.accept(resource);
+    }
+
+    /** Returns the wake-ups since the last call. */
+    List<String> wakeUps() throws InterruptedException {
+        sendEnd.run();
+        List<String> texts = new ArrayList<>();
+        for (String text = wakeUps.take(); !text.equals(END); text = wakeUps.take()) {
+            texts.add(text);
+        }
+        return texts;
+    }
+
+    void close() throws Exception {
+        connections.close();
+    }
+}

@@ -1,0 +1,358 @@
+package io.coordination.lock;
+
+import io.coordination.ProcessId;
+import io.coordination.lock.CallQueue.Batch;
+import io.coordination.lock.CallQueue.Limits;
+import io.coordination.lock.CallQueue.Reply;
+import io.coordination.lock.StoreCall.Kind;
+import io.coordination.lock.Walk.Violation;
+import io.coordination.time.HybridClock;
+import io.coordination.time.Moment;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/**
+ * Two processes use several locks, each through its {@link CallQueue}. The store runs their batches late, fails them as a whole or in part, before or after the work, and answers
+ * some requests after the rest of their batch. One seed decides all. A tick is 25 milliseconds.
+ */
+final class BatchWalk {
+
+    private static final long TICK = Duration.ofMillis(25).toNanos();
+    private static final Limits LIMITS = new Limits(3, 2, 12, Duration.ofNanos(8 * TICK));
+    private static final LockOptions OPTIONS = LockOptions.defaults()
+            .withLease(Duration.ofNanos(48 * TICK))
+            .withWaitAtMost(Duration.ofNanos(100 * TICK))
+            .withRetryInterval(Duration.ofNanos(3 * TICK));
+    private static final List<Resource> SEATS = IntStream.range(0, 5)
+            .mapToObj(seat -> Resource.of("seat", "" + seat))
+            .toList();
+    private static final Exception FAILURE = new Exception("injected");
+
+    private final Random random;
+    private final Map<String, Integer> counts;
+    private final HybridClock bases = new HybridClock();
+    private final Map<Resource, LocalRecord> records = new HashMap<>();
+    private final Map<Resource, Long> lastTokens = new HashMap<>();
+    private final List<Instance> instances = List.of(new Instance("a"), new Instance("b"));
+
+    /** What the store and the network have yet to do. */
+    private final List<Runnable> underWay = new ArrayList<>();
+
+    private long tick = 1_000;
+    private boolean isHealed;
+
+    BatchWalk(long seed, Map<String, Integer> counts) {
+        this.random = new Random(seed);
+        this.counts = counts;
+        SEATS.forEach(seat -> records.put(seat, new LocalRecord()));
+    }
+
+    void run() {
+        for (int step = 0; step < 500; step++) {
+            Instance instance = instances.get(random.nextInt(2));
+            Resource seat = SEATS.get(random.nextInt(SEATS.size()));
+            int dice = random.nextInt(100);
+            if (dice < 12) {
+                instance.want(seat);
+            } else if (dice < 20) {
+                instance.close(seat);
+            } else if (dice < 40) {
+                instance.send();
+            } else if (dice < 80) {
+                deliver();
+            } else {
+                pass(1 + random.nextInt(4));
+            }
+        }
+        heal();
+    }
+
+    private void heal() {
+        isHealed = true;
+        for (int round = 0; round < 400 && !instances.stream().allMatch(Instance::isIdle); round++) {
+            instances.forEach(Instance::send);
+            while (!underWay.isEmpty()) {
+                deliver();
+                instances.forEach(Instance::send);
+            }
+            instances.forEach(instance -> SEATS.forEach(instance::close));
+            pass(1);
+        }
+        require(instances.stream().allMatch(Instance::isIdle), "calls are left after healing");
+    }
+
+    private void deliver() {
+        if (!underWay.isEmpty()) {
+            underWay.remove(random.nextInt(underWay.size())).run();
+        }
+    }
+
+    private void pass(int ticks) {
+        for (int i = 0; i < ticks; i++) {
+            tick++;
+            instances.forEach(Instance::tick);
+        }
+    }
+
+    private boolean fails(int oneIn) {
+        return !isHealed && random.nextInt(oneIn) == 0;
+    }
+
+    private Moment now() {
+        return new Moment(tick * TICK, 1_700_000_000_000_000L + tick * TICK / 1_000);
+    }
+
+    private void count(String what) {
+        counts.merge(what, 1, Integer::sum);
+    }
+
+    private static void require(boolean condition, String violation) {
+        if (!condition) {
+            throw new Violation(violation);
+        }
+    }
+
+    private final class Instance {
+
+        private final Holder holder;
+        private final CallQueue queue = new CallQueue(LIMITS);
+        private final Queue<Effect> effects = new ArrayDeque<>();
+        private final Map<Resource, ResourceLock> locks = new LinkedHashMap<>();
+        private final Map<Resource, Grant> held = new HashMap<>();
+
+        /** The acquisitions and releases that are sent and not answered. */
+        private final Set<Resource> inFlight = new HashSet<>();
+
+        private final List<Batch> batches = new ArrayList<>();
+
+        /** Since when a renewal of each ticket waits to be sent. */
+        private final Map<Ticket, Long> unsentRenewals = new HashMap<>();
+
+        /** The deadline of each caller that has no answer. */
+        private final Map<Object, Long> unanswered = new HashMap<>();
+
+        Instance(String name) {
+            holder = new Holder(new ProcessId(name, 1), "main");
+            Tickets tickets = new Tickets(holder.process(), new HybridClock());
+            SEATS.forEach(seat -> locks.put(seat, new ResourceLock(seat, tickets, null, effects)));
+        }
+
+        boolean isIdle() {
+            return queue.isIdle()
+                    && unanswered.isEmpty()
+                    && locks.values().stream().allMatch(ResourceLock::isIdle);
+        }
+
+        void want(Resource seat) {
+            if (locks.get(seat).waiting() < 2) {
+                locks.get(seat).want(fails(4) ? OPTIONS.withWaitAtMost(Duration.ZERO) : OPTIONS, holder, now());
+                drain();
+            }
+        }
+
+        void close(Resource seat) {
+            Grant grant = held.remove(seat);
+            if (grant != null) {
+                locks.get(seat).released(grant, now());
+                drain();
+            }
+        }
+
+        void tick() {
+            List<Reply> replies = new ArrayList<>();
+            queue.expire(now().nanos(), FAILURE, replies);
+            replies.forEach(reply -> count("timeouts"));
+            tell(replies);
+            require(
+                    unanswered.values().stream().allMatch(deadline -> deadline > now().nanos()),
+                    "a caller waits beyond its deadline");
+            for (ResourceLock lock : locks.values()) {
+                if (lock.due() <= now().nanos()) {
+                    lock.tick(now());
+                }
+            }
+            drain();
+        }
+
+        void send() {
+            for (Batch batch = queue.take(now().nanos()); batch != null; batch = queue.take(now().nanos())) {
+                checkSent(batch);
+                Batch sent = batch;
+                underWay.add(() -> execute(sent));
+            }
+            require(
+                    unsentRenewals.isEmpty() || batches.stream().anyMatch(batch -> batch.kind() == Kind.RENEW),
+                    "renewals wait for other calls");
+        }
+
+        private void checkSent(Batch batch) {
+            batches.add(batch);
+            count(batch.calls().size() > 1 ? "batches" : "single calls");
+            require(
+                    batch.calls().size() <= LIMITS.batchSize() && batches.size() <= LIMITS.batches() + 1,
+                    "too much is sent at once");
+            for (StoreCall call : batch.calls()) {
+                if (call.kind == Kind.RENEW) {
+                    require(unsentRenewals.remove(call.ticket) != null, "a lease had two renewals waiting");
+                } else {
+                    require(inFlight.add(call.resource), "two calls for one lock are under way");
+                }
+            }
+            if (batch.kind() == Kind.ACQUIRE) {
+                long overdue = now().nanos() - OPTIONS.lease().toNanos() / 12;
+                require(
+                        unsentRenewals.values().stream().allMatch(since -> since > overdue),
+                        "a new lock goes before an overdue renewal");
+            }
+        }
+
+        private void execute(Batch batch) {
+            boolean isLost = fails(15);
+            Map<StoreCall, Object> answers = new LinkedHashMap<>();
+            for (StoreCall call : batch.calls()) {
+                boolean failsAlone = fails(12);
+                Object answer = (isLost || failsAlone) && random.nextBoolean() ? FAILURE : atStore(call);
+                answers.put(call, isLost || failsAlone ? StoreCall.unknown(call.kind, FAILURE) : answer);
+                count(isLost ? "failed with their batch" : failsAlone ? "failed alone" : "succeeded");
+            }
+            underWay.add(() -> {
+                batches.remove(batch);
+                queue.returned(batch);
+                answers.forEach((call, answer) -> {
+                    if (fails(8)) {
+                        underWay.add(() -> answered(call, answer));
+                    } else {
+                        answered(call, answer);
+                    }
+                });
+            });
+        }
+
+        private Object atStore(StoreCall call) {
+            LocalRecord record = records.get(call.resource);
+            return switch (call.kind) {
+                case ACQUIRE -> record.acquire(call.request(), now(), bases);
+                case RENEW -> record.renew(call.request(), now());
+                case RELEASE -> {
+                    record.release(call.ticket, BatchWalk.this::now);
+                    yield new ReleaseAnswer.Released();
+                }
+            };
+        }
+
+        private void answered(StoreCall call, Object answer) {
+            if (call.kind != Kind.RENEW) {
+                inFlight.remove(call.resource);
+            } else if (!(answer instanceof RenewAnswer.Unknown)) {
+                unsentRenewals.remove(call.ticket);
+            }
+            boolean isLate = call.latestCaller().isAnswered;
+            List<Reply> replies = new ArrayList<>();
+            queue.answered(call, answer, replies);
+            tell(replies);
+            if (answer instanceof RenewAnswer.Renewed renewed) {
+                count(isLate ? "late renewals" : "renewals");
+                Grant grant = locks.get(call.resource).held();
+                require(
+                        grant == null
+                                || !grant.tenure.ticket.equals(call.ticket)
+                                || grant.tenure.countsFromAfter(justBefore(renewed.countsFrom())),
+                        "a successful renewal does not count");
+            } else if (answer instanceof AcquireAnswer.Granted) {
+                count(isLate ? "late grants" : "grants");
+                require(!replies.isEmpty(), "a grant is kept from the manager");
+            }
+        }
+
+        private static Moment justBefore(Moment moment) {
+            return new Moment(moment.nanos() - 1, moment.micros());
+        }
+
+        private void tell(List<Reply> replies) {
+            replies.forEach(reply -> reply.caller().reply.accept(reply.answer()));
+            drain();
+        }
+
+        private void drain() {
+            for (Effect effect = effects.poll(); effect != null; effect = effects.poll()) {
+                if (effect instanceof Effect.Ask ask) {
+                    LeaseRequest request = ask.request();
+                    submit(StoreCall.acquire(
+                            request,
+                            once(answer -> locks.get(request.resource()).answered(request, answer, now()))));
+                } else if (effect instanceof Effect.Renew renew) {
+                    LeaseRequest request = renew.request();
+                    count(
+                            unsentRenewals.putIfAbsent(request.ticket(), now().nanos()) == null
+                                    ? "first renewals"
+                                    : "repeated renewals");
+                    submit(StoreCall.renew(
+                            request,
+                            once(answer -> locks.get(request.resource()).renewalAnswered(request, answer, now()))));
+                } else if (effect instanceof Effect.Release release) {
+                    submit(StoreCall.release(
+                            release.resource(), release.ticket(), once(answer -> released(release, answer))));
+                } else if (effect instanceof Effect.Give give) {
+                    give(give.grant());
+                }
+            }
+        }
+
+        private void released(Effect.Release release, ReleaseAnswer answer) {
+            ResourceLock lock = locks.get(release.resource());
+            Set<Effect> before = Set.copyOf(effects);
+            lock.releaseAnswered(release.ticket(), answer, now());
+            if (effects.stream()
+                    .anyMatch(effect -> !before.contains(effect)
+                            && effect instanceof Effect.Confirm confirm
+                            && confirm.isReleased())) {
+                count("confirmations");
+                require(
+                        !records.get(release.resource()).owns(release.ticket()),
+                        "a release is confirmed, and the store still has the lease");
+            }
+        }
+
+        private <A> Consumer<A> once(Consumer<A> reply) {
+            Object caller = new Object();
+            unanswered.put(caller, now().nanos() + LIMITS.timeout().toNanos());
+            return answer -> {
+                boolean mayBeLate = answer instanceof AcquireAnswer.Granted
+                        || answer instanceof RenewAnswer.Renewed
+                        || answer instanceof RenewAnswer.NotHeld;
+                require(unanswered.remove(caller) != null || mayBeLate, "a caller is answered twice");
+                reply.accept(answer);
+            };
+        }
+
+        private void submit(StoreCall call) {
+            if (!queue.add(call, now().nanos())) {
+                count("rejections");
+                call.latestCaller().reply.accept(StoreCall.unknown(call.kind, FAILURE));
+            }
+            require(queue.size() - unsentRenewals.size() <= LIMITS.waiting(), "the queue is beyond its bound");
+        }
+
+        private void give(Grant grant) {
+            Resource seat = grant.waiter.resource;
+            for (Instance instance : instances) {
+                Grant other = instance.held.get(seat);
+                require(other == null || other.isOver() || other.tenure.isOver(now()), "two holders");
+            }
+            Long last = lastTokens.put(seat, grant.token().value());
+            require(last == null || last < grant.token().value(), "a token does not rise");
+            held.put(seat, grant);
+        }
+    }
+}

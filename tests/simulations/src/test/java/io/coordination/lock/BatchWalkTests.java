@@ -1,0 +1,101 @@
+package io.coordination.lock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import io.coordination.Mutant;
+import io.coordination.Mutation;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Batches that fail in part, time out or are answered late, and each rule of the queue weakened on purpose. */
+class BatchWalkTests {
+
+    private static final int SEEDS = Integer.getInteger("walk.seeds", 200);
+
+    @Test
+    void noInterleavingBreaksTheRules() {
+        Map<String, Integer> counts = new TreeMap<>();
+        for (long seed = 0; seed < SEEDS; seed++) {
+            assertThatCode(new BatchWalk(seed, counts)::run).as("seed %d", seed).doesNotThrowAnyException();
+        }
+
+        assertThat(List.of(
+                        "batches",
+                        "failed alone",
+                        "failed with their batch",
+                        "timeouts",
+                        "late grants",
+                        "late renewals",
+                        "repeated renewals",
+                        "confirmations",
+                        "rejections"))
+                .allSatisfy(event -> assertThat(counts.get(event))
+                        .as("%s in %s", event, counts)
+                        .isGreaterThan(SEEDS / 10));
+    }
+
+    @Tag("mutations")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("mutations")
+    void aWeakenedRuleIsCaught(Mutation mutation) {
+        mutation.assertNoticedWithin(SEEDS, seed -> new BatchWalk(seed, new TreeMap<>()).run());
+    }
+
+    static Stream<Mutation> mutations() {
+        return Stream.of(
+                new Mutation(
+                        "calls for one lock overtake each other",
+                        "two calls for one lock.*",
+                        Mutant.of(CallQueue.class, "if (before == null)", "if (before == null || before.isSent)")),
+                new Mutation(
+                        "a late renewal is dropped",
+                        "a successful renewal does not count",
+                        Mutant.of(CallQueue.class, "Granted || isOutcomeOfRenewal(answer)", "Granted")),
+                new Mutation(
+                        "a late grant is dropped",
+                        "a grant is kept.*",
+                        Mutant.of(CallQueue.class, "answer instanceof AcquireAnswer.Granted ||", "")),
+                new Mutation(
+                        "a late failure is told",
+                        "a caller is answered twice",
+                        Mutant.of(CallQueue.class, "countsLate &&", "")),
+                new Mutation(
+                        "a repeated renewal is queued again",
+                        "a lease had two renewals.*",
+                        Mutant.of(WaitingRenewals.class, "if (waiting != null)", "if (false)")),
+                new Mutation(
+                        "a renewal has no deadline",
+                        "a caller waits.*",
+                        Mutant.of(
+                                CallQueue.class,
+                                "callers.add(call.latestCaller());",
+                                "if (call.kind != Kind.RENEW) $0")),
+                new Mutation(
+                        "new locks go before overdue renewals",
+                        "a new lock goes before.*",
+                        Mutant.of(CallQueue.class, "renewals.areBehind(now) ||", "")),
+                new Mutation(
+                        "other calls take the place of renewals",
+                        "renewals wait for other calls",
+                        Mutant.of(CallQueue.class, "otherBatches >= limits.batches()", "false")),
+                new Mutation(
+                        "a release joins that of another ticket",
+                        "a release is confirmed.*",
+                        Mutant.of(CallQueue.class, "&& before.ticket.equals(call.ticket)", "")),
+                new Mutation(
+                        "an unknown answer confirms a release",
+                        "a release is confirmed.*",
+                        Mutant.of(Releases.class, "release.confirmation, isReleased", "release.confirmation, true")),
+                new Mutation(
+                        "the queue has no bound",
+                        "the queue is beyond.*",
+                        Mutant.of(CallQueue.class, "unfinished >= limits.waiting()", "false")));
+    }
+}

@@ -1,0 +1,213 @@
+package io.coordination.lock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.ProcessId;
+import io.coordination.test.VirtualTime;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A store that answers each call when the test says so. */
+@Timeout(60)
+class ThreadedLeaseStoreTests {
+
+    private static final ProcessId SELF = new ProcessId("a", 1);
+    private static final Duration LEASE = Duration.ofSeconds(24);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private final VirtualTime time = new VirtualTime();
+    private final BlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Object> answers = new LinkedBlockingQueue<>();
+
+    /** A call of the store, with an answer to give for each key. */
+    private record Arrival(String kind, List<String> keys, List<CompletableFuture<Boolean>> answers) {
+
+        void succeed() {
+            answers.forEach(answer -> answer.complete(true));
+        }
+    }
+
+    @Test
+    void requestsThatArriveDuringCallsGoOutTogether() throws InterruptedException {
+        ThreadedLeaseStore store = threaded(new Batching(false));
+        store.acquire(request("1"), answers::add);
+        Arrival first = arrivals.take();
+        store.acquire(request("2"), answers::add);
+        arrivals.take();
+
+        Stream.of("3", "4", "5").forEach(key -> store.acquire(request(key), answers::add));
+        first.succeed();
+
+        assertThat(first.keys).containsExactly("1");
+        assertThat(arrivals.take().keys).containsExactly("3", "4", "5");
+        assertThat(store.counts()).isEqualTo(new StoreCounts(4, 5, 3, 0, 0));
+    }
+
+    @Test
+    void aStoreWithoutBatchesGetsFourCallsAndARenewalAtOnce() throws InterruptedException {
+        ThreadedLeaseStore store = threaded(new OneAtATime());
+        IntStream.range(0, 6).forEach(key -> store.acquire(request("" + key), answers::add));
+        for (int i = 0; i < 4; i++) {
+            assertThat(arrivals.take().keys).hasSize(1);
+        }
+
+        store.renew(request("held"), answers::add);
+
+        assertThat(arrivals.take().kind).isEqualTo("renew");
+    }
+
+    @Test
+    void overloadRefusesNewLocksAndKeepsHeldOnes() throws InterruptedException {
+        ThreadedLeaseStore store = threaded(new OneAtATime());
+        IntStream.range(0, 20).forEach(key -> store.renew(request("held" + key), answer -> {}));
+        Arrival first = arrivals.take();
+        time.advance(LEASE.dividedBy(12));
+
+        store.acquire(request("new"), answers::add);
+        for (int i = 0; i < 4; i++) {
+            assertThat(arrivals.take().kind).isEqualTo("renew");
+        }
+        first.succeed();
+        assertThat(arrivals.take().kind).isEqualTo("renew");
+        time.advance(TIMEOUT);
+
+        assertThat(answers.take())
+                .isInstanceOfSatisfying(
+                        AcquireAnswer.Unknown.class,
+                        unknown ->
+                                assertThat(unknown.cause()).hasMessageContaining("does not keep up with the renewals"));
+    }
+
+    @Test
+    void aRenewalThatSucceedsAfterItsTimeoutIsTold() throws InterruptedException {
+        ThreadedLeaseStore store = threaded(new OneAtATime());
+        store.renew(request("held"), answers::add);
+        Arrival renewal = arrivals.take();
+
+        time.advance(TIMEOUT);
+        renewal.succeed();
+
+        assertThat(answers.take()).isInstanceOf(RenewAnswer.Unknown.class);
+        assertThat(answers.take()).isInstanceOf(RenewAnswer.Renewed.class);
+        assertThat(store.counts().timeouts()).isOne();
+    }
+
+    @Test
+    void aSlowServerDelaysTheRestOfItsBatchOnlyBriefly() throws InterruptedException {
+        ThreadedLeaseStore store = threaded(new Batching(true));
+        store.renew(request("first"), answer -> {});
+        Stream.of("slow", "quick").forEach(key -> store.renew(request(key), answer -> answers.add(key)));
+        arrivals.take().succeed();
+        Arrival both = arrivals.take();
+
+        both.answers.get(both.keys.indexOf("quick")).complete(true);
+        time.advance(Duration.ofMillis(250));
+        assertThat(answers).containsExactly("quick");
+
+        both.succeed();
+        assertThat(answers).containsExactly("quick", "slow");
+    }
+
+    private ThreadedLeaseStore threaded(BlockingLeaseStore store) {
+        return new ThreadedLeaseStore(store, "test", TIMEOUT, time, time);
+    }
+
+    private LeaseRequest request(String key) {
+        return new LeaseRequest(
+                Resource.of("seat", key),
+                new Ticket(key.hashCode(), SELF),
+                LEASE,
+                new Holder(SELF, "main"),
+                time.now());
+    }
+
+    private <A> List<CompletableFuture<A>> arrive(
+            String kind, List<LeaseRequest> requests, Function<LeaseRequest, A> answer) {
+        List<CompletableFuture<Boolean>> signals =
+                requests.stream().map(each -> new CompletableFuture<Boolean>()).toList();
+        arrivals.add(new Arrival(
+                kind, requests.stream().map(each -> each.resource().key()).toList(), signals));
+        return IntStream.range(0, requests.size())
+                .mapToObj(i -> signals.get(i).thenApply(done -> answer.apply(requests.get(i))))
+                .toList();
+    }
+
+    private static AcquireAnswer granted(LeaseRequest request) {
+        return new AcquireAnswer.Granted(1, request.sentAt(), false);
+    }
+
+    private static RenewAnswer renewed(LeaseRequest request) {
+        return new RenewAnswer.Renewed(request.sentAt(), false);
+    }
+
+    private class OneAtATime implements BlockingLeaseStore {
+
+        @Override
+        public AcquireAnswer acquire(LeaseRequest request) {
+            return arrive("acquire", List.of(request), ThreadedLeaseStoreTests::granted)
+                    .get(0)
+                    .join();
+        }
+
+        @Override
+        public RenewAnswer renew(LeaseRequest request) {
+            return arrive("renew", List.of(request), ThreadedLeaseStoreTests::renewed)
+                    .get(0)
+                    .join();
+        }
+
+        @Override
+        public void release(Resource resource, Ticket ticket) {}
+    }
+
+    private final class Batching extends OneAtATime implements LeaseBatches {
+
+        private final boolean isAsynchronous;
+
+        Batching(boolean isAsynchronous) {
+            this.isAsynchronous = isAsynchronous;
+        }
+
+        @Override
+        public LeaseBatches batches() {
+            return this;
+        }
+
+        @Override
+        public boolean isAsynchronous() {
+            return isAsynchronous;
+        }
+
+        @Override
+        public List<CompletableFuture<AcquireAnswer>> acquire(List<LeaseRequest> requests) {
+            return awaited(arrive("acquire", requests, ThreadedLeaseStoreTests::granted));
+        }
+
+        @Override
+        public List<CompletableFuture<RenewAnswer>> renew(List<LeaseRequest> requests) {
+            return awaited(arrive("renew", requests, ThreadedLeaseStoreTests::renewed));
+        }
+
+        @Override
+        public List<CompletableFuture<ReleaseAnswer>> release(List<LeaseRelease> releases) {
+            return Collections.nCopies(
+                    releases.size(), CompletableFuture.completedFuture(new ReleaseAnswer.Released()));
+        }
+
+        private <A> List<CompletableFuture<A>> awaited(List<CompletableFuture<A>> futures) {
+            if (!isAsynchronous) {
+                futures.forEach(CompletableFuture::join);
+            }
+            return futures;
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.coordination.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseState;
+import io.coordination.lock.LockManagerBuilder;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import io.coordination.lock.ThreadedLeaseStore;
+import io.coordination.runtime.SystemScheduler;
+import io.coordination.runtime.SystemTimeSource;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class ManyLeasesTests {
+
+    private static final int LEASES = 10_000;
+
+    @ParameterizedTest
+    @EnumSource(names = {"H2", "POSTGRESQL", "MARIADB", "REDIS", "REDIS_CLUSTER"})
+    @Timeout(120)
+    void allAreRenewedInBatches(StoreAtHand.Kind kind) throws Exception {
+        StoreAtHand under = new StoreAtHand(kind);
+        SystemTimeSource time = new SystemTimeSource();
+        LockOptions options = LockOptions.defaults().withLease(Duration.ofSeconds(15));
+        try (SystemScheduler timer = new SystemScheduler(time);
+                ThreadedLeaseStore store =
+                        new ThreadedLeaseStore(under.store, "test", Duration.ofSeconds(30), time, timer);
+                DistributedLockManager locks =
+                        new LockManagerBuilder().store(store).timeSource(time).build()) {
+            List<Lease> leases = IntStream.range(0, LEASES)
+                    .mapToObj(device -> locks.acquireAsync(Resource.of("device", "" + device), options))
+                    .toList()
+                    .stream()
+                    .map(CompletableFuture::join)
+                    .toList();
+            long taken = time.nanos();
+
+            Awaitility.await("each lease counts from a renewal")
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> leases.stream()
+                            .allMatch(lease -> lease.state() == LeaseState.LOST
+                                    || time.nanos() + lease.remaining().toNanos()
+                                            > taken + options.lease().toNanos()));
+
+            assertThat(leases).noneMatch(lease -> lease.state() == LeaseState.LOST);
+            assertThat(store.counts().batches()).isLessThan(store.counts().requests() / 2);
+        } finally {
+            under.close();
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package io.coordination.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThatException;
+
+import io.coordination.ProcessId;
+import io.coordination.lock.AcquireAnswer;
+import io.coordination.lock.BlockingLeaseStore;
+import io.coordination.lock.LeaseRequest;
+import io.coordination.lock.RenewAnswer;
+import io.coordination.lock.Resource;
+import io.coordination.lock.SharedWakeUps;
+import io.coordination.redis.DedicatedRedisConnections;
+import io.coordination.redis.RealRedis;
+import io.coordination.redis.RedisLeaseStore;
+import io.coordination.redis.RedisWakeUps;
+import io.coordination.test.network.Wire;
+import java.net.URI;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.sql.DataSource;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.mariadb.jdbc.MariaDbDataSource;
+import org.postgresql.ds.PGSimpleDataSource;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.dao.DataAccessException;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
+import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+/** A firewall forgets the open connections and tells neither end, while new ones work. The clients have their default timeouts. */
+@Timeout(120)
+class SilentConnectionsTests {
+
+    private static final Resource SEAT = Resource.named("seat");
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Lettuce", "Jedis"})
+    void locksAndWakeUpsComeBackOnRedis(String client) throws Exception {
+        try (Firewall firewall = new Firewall(RealRedis.connections().getPort())) {
+            RedisStandaloneConfiguration address = new RedisStandaloneConfiguration("localhost", firewall.port());
+            RedisConnectionFactory factory = client.equals("Jedis")
+                    ? new JedisConnectionFactory(address)
+                    : new LettuceConnectionFactory(address);
+            ((SmartLifecycle) factory).start();
+            try (DedicatedRedisConnections connections = new DedicatedRedisConnections(factory);
+                    RedisWakeUps wakeUps = new RedisWakeUps(connections, client, new ProcessId("a", 1))) {
+                RedisLeaseStore store = new RedisLeaseStore(connections, client, 0);
+                LeaseRequest held = StoreAtHand.request(SEAT, "a");
+                store.acquire(held);
+                awaitWakeUp(wakeUps, client);
+
+                firewall.forget();
+
+                awaitLocks(store, held);
+                awaitWakeUp(wakeUps, client);
+            } finally {
+                ((DisposableBean) factory).destroy();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRESQL", "MARIADB"})
+    void locksComeBackAndTheOutboxGivesUpOnADatabase(RealDatabase database) throws Exception {
+        String url = database == RealDatabase.POSTGRESQL
+                ? ((PGSimpleDataSource) database.unpooled()).getURL() + "&user=postgres"
+                : ((MariaDbDataSource) database.unpooled()).getUrl();
+        int port = URI.create(url.substring("jdbc:".length())).getPort();
+        LockTable table = StoppedClock.newTable(database.dataSource());
+        RealDatabase.run(database.dataSource(), OutboxTable.SCRIPT, sql -> sql);
+        try (Firewall firewall = new Firewall(port)) {
+            DataSource behind = new DriverManagerDataSource(url.replace(":" + port, ":" + firewall.port()));
+            try (DedicatedConnections connections = new DedicatedConnections(behind, table);
+                    Connection ofOutbox = behind.getConnection()) {
+                JdbcLeaseStore store = new JdbcLeaseStore(connections, table, Duration.ofSeconds(5), null);
+                JdbcOutbox outbox = new JdbcOutbox(
+                        new SingleConnectionDataSource(ofOutbox, true),
+                        new OutboxTable(OutboxTable.DEFAULT_NAME, "shop"));
+                LeaseRequest held = StoreAtHand.request(SEAT, "a");
+                store.acquire(held);
+
+                firewall.forget();
+
+                CompletableFuture<?> silentCall = CompletableFuture.runAsync(outbox::senders);
+                awaitLocks(store, held);
+                assertThatException().isThrownBy(silentCall::join).withCauseInstanceOf(DataAccessException.class);
+            }
+        }
+    }
+
+    private static void awaitLocks(BlockingLeaseStore store, LeaseRequest held) {
+        soon().until(() -> store.renew(held) instanceof RenewAnswer.Renewed);
+        soon().until(() -> store.acquire(StoreAtHand.request(SEAT, "b")) instanceof AcquireAnswer.Busy);
+    }
+
+    private static void awaitWakeUp(RedisWakeUps wakeUps, String prefix) {
+        Resource other = Resource.named(UUID.randomUUID().toString());
+        List<Resource> heard = new CopyOnWriteArrayList<>();
+        wakeUps.subscribe(heard::add);
+        soon().until(() -> {
+            new StringRedisTemplate(RealRedis.connections())
+                    .convertAndSend(prefix + ":wake-ups", SharedWakeUps.text(SharedWakeUps.EVERYBODY, other));
+            return heard.contains(other);
+        });
+    }
+
+    private static ConditionFactory soon() {
+        return Awaitility.await().ignoreExceptions().atMost(Duration.ofSeconds(45));
+    }
+
+    private static final class Firewall implements AutoCloseable {
+
+        private final Wire earlier;
+        private final Wire entrance;
+        private final int server;
+        private volatile boolean hasForgotten;
+
+        Firewall(int server) {
+            this.server = server;
+            this.earlier = new Wire(0, server);
+            this.entrance = new Wire(0, this::target);
+        }
+
+        private int target() {
+            return hasForgotten ? server : earlier.port();
+        }
+
+        int port() {
+            return entrance.port();
+        }
+
+        void forget() {
+            hasForgotten = true;
+            earlier.silence(true, true);
+        }
+
+        @Override
+        public void close() {
+            entrance.close();
+            earlier.close();
+        }
+    }
+}
