@@ -51,6 +51,7 @@ class ArchitectureTests {
             io.coordination.jdbc.JdbcOutbox
             io.coordination.jdbc.JdbcRegistry
             io.coordination.jdbc.MailboxTable
+            io.coordination.jdbc.NetworkTimeout
             io.coordination.jdbc.OutboxTable
             io.coordination.jdbc.TableMailbox
             io.coordination.redis.RedisMailbox

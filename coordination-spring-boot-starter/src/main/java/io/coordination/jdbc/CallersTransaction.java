@@ -1,7 +1,6 @@
 package io.coordination.jdbc;
 
 import java.sql.Connection;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -20,9 +19,6 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class CallersTransaction {
 
-    /** Longer than the wait for a locked row in MariaDB, so that it mostly ends connections that were cut silently. */
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-
     private final DataSource dataSource;
     private final JdbcTemplate jdbc;
     private final OwnConnections own;
@@ -30,7 +26,7 @@ final class CallersTransaction {
     CallersTransaction(DataSource dataSource) {
         this.dataSource = OwnConnections.target(dataSource);
         this.jdbc = new JdbcTemplate(this.dataSource, true);
-        this.own = new OwnConnections(this.dataSource, PATIENCE);
+        this.own = new OwnConnections(this.dataSource, NetworkTimeout.LONG);
     }
 
     DataSource dataSource() {
@@ -39,14 +35,8 @@ final class CallersTransaction {
 
     /** Runs statements in this transaction. Meanwhile its connection has a network timeout. */
     <T> T runInside(Function<JdbcTemplate, T> statements) {
-        return Objects.requireNonNull(jdbc.execute((Connection connection) -> {
-            int usualTimeout = NetworkTimeout.setIfAbsent(connection, Math.toIntExact(PATIENCE.toMillis()));
-            try {
-                return statements.apply(jdbc);
-            } finally {
-                NetworkTimeout.restore(connection, usualTimeout);
-            }
-        }));
+        return Objects.requireNonNull(jdbc.execute(
+                (Connection connection) -> NetworkTimeout.during(connection, () -> statements.apply(jdbc))));
     }
 
     /** Runs statements in this transaction, or outside if the thread has none. */

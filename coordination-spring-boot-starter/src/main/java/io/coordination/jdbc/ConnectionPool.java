@@ -39,17 +39,13 @@ final class ConnectionPool implements AutoCloseable {
         OTHER
     }
 
-    interface Opener {
-        Connection open() throws SQLException;
-    }
-
     interface Work<T> {
         T on(Connection connection) throws SQLException;
     }
 
     private record Entry(Connection connection, long openedAt, long usedAt) {}
 
-    private final Opener opener;
+    private final SqlCall<Connection> opener;
     private final long idleTimeout;
     private final Executor later;
     private final Semaphore all = new Semaphore(SIZE, true);
@@ -62,7 +58,7 @@ final class ConnectionPool implements AutoCloseable {
     private volatile boolean isClosed;
 
     /** @param idleTimeout an unused connection is closed after this time, or at most twice as much */
-    ConnectionPool(Opener opener, Duration idleTimeout) {
+    ConnectionPool(SqlCall<Connection> opener, Duration idleTimeout) {
         this.opener = opener;
         this.idleTimeout = idleTimeout.toNanos();
         this.later = CompletableFuture.delayedExecutor(
@@ -132,7 +128,7 @@ final class ConnectionPool implements AutoCloseable {
                 closeIdle(each -> true);
             }
         }
-        return new Entry(opener.open(), System.nanoTime(), System.nanoTime());
+        return new Entry(opener.run(), System.nanoTime(), System.nanoTime());
     }
 
     private void keep(Entry entry) {

@@ -23,18 +23,18 @@ import org.springframework.util.ClassUtils;
  * @param driver opens a connection with the pool's address, credentials and properties
  */
 record ConnectionRecipe(
-        ConnectionPool.Opener driver,
+        SqlCall<Connection> driver,
         @Nullable String catalog,
         @Nullable String schema,
         List<String> initSql) {
 
     private static final int SET_UP_TIMEOUT_MILLIS = 10_000;
 
-    static ConnectionPool.Opener opener(DataSource unpooled, @Nullable String user, @Nullable String password) {
+    static SqlCall<Connection> opener(DataSource unpooled, @Nullable String user, @Nullable String password) {
         return () -> user == null ? unpooled.getConnection() : unpooled.getConnection(user, password);
     }
 
-    static ConnectionPool.Opener opener(
+    static SqlCall<Connection> opener(
             String url,
             @Nullable String driverClass,
             Map<?, ?> given,
@@ -55,7 +55,7 @@ record ConnectionRecipe(
 
     /** The connection commits each statement, whatever the pool's do. */
     Connection open() throws SQLException {
-        Connection connection = driver.open();
+        Connection connection = driver.run();
         try {
             NetworkTimeout.set(connection, SET_UP_TIMEOUT_MILLIS);
             connection.setAutoCommit(true);

@@ -72,11 +72,8 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
         return application;
     }
 
-    /** Runs work on one of the shared connections; returns empty if the application's pool has to be used. */
+    /** Runs work on one of the shared connections; returns empty if the database refuses it, and the application's pool has to be used. */
     <T> Optional<T> use(Purpose purpose, Duration timeout, Work<T> work) throws SQLException {
-        if (!isUsable()) {
-            return Optional.empty();
-        }
         try {
             return Optional.of(pool.use(purpose, timeout, work));
         } catch (SQLException failure) {
@@ -103,7 +100,8 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
         }
     }
 
-    private boolean isUsable() throws SQLException {
+    /** Whether {@link #use} may be called. It waits for the application's pool when a check is due. */
+    boolean isUsable() throws SQLException {
         if (!isUsable && System.nanoTime() - checkAt >= 0) {
             checking.lock();
             try {

@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariCredentialsProvider;
 import com.zaxxer.hikari.util.Credentials;
 import com.zaxxer.hikari.util.PropertyElf;
+import java.sql.Connection;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,7 @@ final class HikariRecipe {
     /** Returns null for a pool that gets its connections through JNDI. */
     static @Nullable ConnectionRecipe of(DataSource dataSource) {
         HikariConfig pool = (HikariConfig) dataSource;
-        ConnectionPool.Opener driver = driver(pool, credentials(pool));
+        SqlCall<Connection> driver = driver(pool, credentials(pool));
         return driver == null
                 ? null
                 : new ConnectionRecipe(
@@ -28,7 +29,7 @@ final class HikariRecipe {
                         Stream.ofNullable(pool.getConnectionInitSql()).toList());
     }
 
-    private static ConnectionPool.@Nullable Opener driver(HikariConfig pool, Credentials login) {
+    private static @Nullable SqlCall<Connection> driver(HikariConfig pool, Credentials login) {
         DataSource unpooled = pool.getDataSource();
         if (unpooled == null && pool.getDataSourceClassName() != null) {
             unpooled = BeanUtils.instantiateClass(

@@ -70,10 +70,14 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
      * Checks that locks work on the database of a connection. It needs no table.
      *
      * @throws IllegalStateException if they do not
+     * @throws SQLException if the database does not answer
      */
-    public static void checkDatabase(Connection connection) {
+    public static void checkDatabase(Connection connection) throws SQLException {
         JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
-        Dialect.of(jdbc).requireLocks(jdbc);
+        Object unused = NetworkTimeout.during(connection, () -> {
+            Dialect.of(jdbc).requireLocks(jdbc);
+            return jdbc;
+        });
     }
 
     /**

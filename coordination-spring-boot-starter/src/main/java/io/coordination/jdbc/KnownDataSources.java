@@ -1,5 +1,6 @@
 package io.coordination.jdbc;
 
+import java.sql.Connection;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +81,7 @@ final class KnownDataSources {
     private static @Nullable ConnectionRecipe tomcat(DataSource pool) {
         PropertyAccessor settings = new BeanWrapperImpl(
                 Objects.requireNonNull(new BeanWrapperImpl(pool).getPropertyValue("poolProperties")));
-        ConnectionPool.Opener driver =
+        SqlCall<Connection> driver =
                 driver(settings, "url", "driverClassName", "username", settings.getPropertyValue("dbProperties"));
         return driver == null
                 ? null
@@ -95,7 +96,7 @@ final class KnownDataSources {
         PropertyAccessor settings = new BeanWrapperImpl(pool);
         // These have no public getter
         Object properties = new DirectFieldAccessor(pool).getPropertyValue("connectionProperties");
-        ConnectionPool.Opener driver = driver(settings, "url", "driverClassName", "username", properties);
+        SqlCall<Connection> driver = driver(settings, "url", "driverClassName", "username", properties);
         return driver == null
                 ? null
                 : new ConnectionRecipe(
@@ -104,7 +105,7 @@ final class KnownDataSources {
 
     private static @Nullable ConnectionRecipe druid(DataSource pool) {
         PropertyAccessor settings = new BeanWrapperImpl(pool);
-        ConnectionPool.Opener driver =
+        SqlCall<Connection> driver =
                 driver(settings, "url", "driverClassName", "username", settings.getPropertyValue("connectProperties"));
         return driver == null
                 ? null
@@ -113,13 +114,13 @@ final class KnownDataSources {
 
     private static @Nullable ConnectionRecipe c3p0(DataSource pool) {
         PropertyAccessor settings = new BeanWrapperImpl(pool);
-        ConnectionPool.Opener driver =
+        SqlCall<Connection> driver =
                 driver(settings, "jdbcUrl", "driverClass", "user", settings.getPropertyValue("properties"));
         return driver == null ? null : new ConnectionRecipe(driver, null, null, List.of());
     }
 
     /** The texts are the names of the pool's properties. */
-    private static ConnectionPool.@Nullable Opener driver(
+    private static @Nullable SqlCall<Connection> driver(
             PropertyAccessor settings, String url, String driverClass, String user, @Nullable Object properties) {
         String address = text(settings, url);
         return address == null

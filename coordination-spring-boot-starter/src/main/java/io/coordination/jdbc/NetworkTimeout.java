@@ -2,15 +2,33 @@ package io.coordination.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Without a network timeout, a connection that was cut silently blocks its thread for ever. Not every driver has one. */
-final class NetworkTimeout {
+public final class NetworkTimeout {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
+    /** Longer than the wait for a locked row in MariaDB, so that it mostly ends connections that were cut silently. */
+    static final Duration LONG = Duration.ofSeconds(60);
+
     private NetworkTimeout() {}
+
+    /** Runs statements on a connection of the application. It has a timeout of 60 s meanwhile, unless it has one of its own. */
+    public static <T> T during(Connection connection, Supplier<T> statements) throws SQLException {
+        int usual = set(connection, Math.toIntExact(LONG.toMillis()));
+        if (usual != 0) {
+            set(connection, usual);
+        }
+        try {
+            return statements.get();
+        } finally {
+            restore(connection, usual);
+        }
+    }
 
     /** Returns the timeout before. */
     static int set(Connection connection, int millis) throws SQLException {
@@ -27,15 +45,6 @@ final class NetworkTimeout {
             }
             return millis;
         }
-    }
-
-    /** As {@link #set}, but a timeout that the application has chosen stays. */
-    static int setIfAbsent(Connection connection, int millis) throws SQLException {
-        int before = set(connection, millis);
-        if (before != 0) {
-            set(connection, before);
-        }
-        return before;
     }
 
     /** Not every pool does this. */

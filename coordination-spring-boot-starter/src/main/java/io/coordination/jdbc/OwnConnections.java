@@ -50,7 +50,7 @@ final class OwnConnections {
     /** Since when each thread waits for a connection of the data source. */
     private final Map<Thread, Long> waiting = new ConcurrentHashMap<>();
 
-    /** Whether the latest call has failed for the network or the database. Then the pool is not to blame. */
+    /** Whether a call has failed for the network or the database since the last success. Then the pool is not to blame. */
     private volatile boolean isUnreachable;
 
     OwnConnections(DataSource dataSource, Duration timeout) {
@@ -78,7 +78,9 @@ final class OwnConnections {
                 isUnreachable = false;
                 return result;
             } catch (DataAccessException failure) {
-                isUnreachable = SqlErrors.isUnreachable(failure);
+                if (SqlErrors.isUnreachable(failure)) {
+                    isUnreachable = true;
+                }
                 if (attempt == ATTEMPTS || !SqlErrors.isWorthAnotherAttempt(failure)) {
                     throw failure;
                 }
@@ -116,7 +118,7 @@ final class OwnConnections {
 
     private <T> T runOnce(Purpose purpose, Function<JdbcTemplate, T> statements) {
         try {
-            Optional<T> result = dedicated == null
+            Optional<T> result = dedicated == null || !waitingForPool(dedicated::isUsable)
                     ? Optional.empty()
                     : dedicated.use(purpose, timeout, connection -> {
                         NetworkTimeout.set(connection, Math.toIntExact(timeout.toMillis()));
@@ -129,7 +131,7 @@ final class OwnConnections {
     }
 
     private <T> T runInPool(Function<JdbcTemplate, T> statements) throws SQLException {
-        try (Connection connection = borrow()) {
+        try (Connection connection = waitingForPool(dataSource::getConnection)) {
             boolean commitsItself = connection.getAutoCommit();
             int usualTimeout = NetworkTimeout.set(connection, Math.toIntExact(timeout.toMillis()));
             try {
@@ -146,10 +148,10 @@ final class OwnConnections {
         }
     }
 
-    private Connection borrow() throws SQLException {
+    private <T> T waitingForPool(SqlCall<T> call) throws SQLException {
         waiting.put(Thread.currentThread(), System.nanoTime());
         try {
-            return dataSource.getConnection();
+            return call.run();
         } finally {
             waiting.remove(Thread.currentThread());
         }

@@ -36,7 +36,7 @@ record TakeRules(String table, TableFormat format, String now) {
      * The changes of a row that exists. In MySQL an expression sees the assignments before it, and elsewhere it does not. In this order both come to the same. The last one is
      * that of {@code lease_until}.
      *
-     * @param held what stands before a column of the stored row
+     * @param held what stands before a column of the stored row; empty if a column shows the assignments before it
      * @param asked a column of the new row, with {@code $1} for its name; its token base is the present time
      */
     static String changes(String held, String asked) {
@@ -45,13 +45,13 @@ record TakeRules(String table, TableFormat format, String now) {
                 "held.lease_until <= asked.token_base and (held.next_ticket = 0 or held.next_ticket >= asked.ticket"
                         + " or held.lease_until + " + LeaseRow.RESERVATION + " <= asked.token_base)";
         String granted = "(" + mine + " or " + free + ")";
+        // The shorter condition saves time where each statement is parsed anew
+        String isOwner = held.isEmpty() ? mine : granted;
         String nextHasMissed = "not (" + mine + ") and held.next_ticket <> 0 and held.next_ticket < asked.ticket";
         String nextIsDone = "(held.next_owner in ('', asked.owner) or " + nextHasMissed + ")";
         String becomesNext = "held.next_ticket = 0 and held.others_wait = 0";
         String changes = "token_base = case when not (" + mine + ") and " + free
                 + " then greatest(held.token_base + 1, asked.token_base) else held.token_base end"
-                + ", ticket = case when " + granted + " then asked.ticket else held.ticket end"
-                + ", thread = case when " + granted + " then asked.thread else held.thread end"
                 + ", others_wait = case when " + granted + " then case when held.others_wait <> 0 and " + nextHasMissed
                 + " then " + LeaseRow.UNLISTED
                 + " else held.others_wait end when held.others_wait = 0 and held.next_owner not in ('', asked.owner) then "
@@ -61,10 +61,12 @@ record TakeRules(String table, TableFormat format, String now) {
                 + " then '' else held.next_owner end when " + becomesNext
                 + " then asked.owner else held.next_owner end"
                 + ", owner = case when " + granted + " then asked.owner else held.owner end"
-                + ", next_ticket = case when " + granted + " then case when " + nextIsDone
+                + ", ticket = case when " + isOwner + " then asked.ticket else held.ticket end"
+                + ", thread = case when " + isOwner + " then asked.thread else held.thread end"
+                + ", next_ticket = case when " + isOwner + " then case when " + nextIsDone
                 + " then 0 else held.next_ticket end when " + becomesNext
                 + " then asked.ticket else held.next_ticket end"
-                + ", lease_until = case when " + granted
+                + ", lease_until = case when " + isOwner
                 + " then greatest(held.lease_until, asked.lease_until) else held.lease_until end";
         return changes.replace("held.", held).replaceAll("asked\\.(\\w+)", asked);
     }

@@ -14,6 +14,7 @@ import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.springframework.data.redis.connection.RedisConnection;
@@ -40,6 +41,9 @@ final class LettuceConnector {
     /** Lettuce waits for a server that stands still as long as for a command, a minute by default. */
     private final Executor connecting = Workers.onDemand("coordination-redis-connect");
 
+    private final Executor afterASecond = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, connecting);
+    private final AtomicBoolean isRefreshing = new AtomicBoolean();
+
     LettuceConnector(LettuceConnectionFactory factory) {
         this.factory = factory;
     }
@@ -62,10 +66,13 @@ final class LettuceConnector {
                 StatefulConnection::close);
     }
 
-    /** A server of a cluster that does not answer may have been replaced. */
+    /** A server of a cluster that does not answer may have been replaced. Asks at most once a second. */
     void refreshTopology() {
-        if (factory.isRunning() && factory.getNativeClient() instanceof RedisClusterClient cluster) {
-            Object unused = cluster.refreshPartitionsAsync();
+        if (factory.isRunning()
+                && factory.getNativeClient() instanceof RedisClusterClient cluster
+                && isRefreshing.compareAndSet(false, true)) {
+            Object unused = CompletableFuture.runAsync(cluster::refreshPartitions, afterASecond)
+                    .whenComplete((done, failure) -> isRefreshing.set(false));
         }
     }
 

@@ -3,6 +3,7 @@ package io.coordination.redis;
 import io.coordination.redis.LettuceConnector.Open;
 import io.coordination.redis.RedisDriver.Invocation;
 import io.lettuce.core.RedisCommandExecutionException;
+import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisNoScriptException;
 import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.cluster.api.async.RedisAdvancedClusterAsyncCommands;
@@ -181,13 +182,17 @@ final class LettuceDriver implements RedisDriver {
         return RedisDriver.await(checked(open, withTimeout(answer)));
     }
 
-    /** Gives the connection up after any failure but an answer of a master. */
+    /** Gives the connection up if it is silent or leads to a replica. In a cluster, a server that refuses connections must not cost the calls of the others. */
     private <T> CompletableFuture<T> checked(Open open, CompletableFuture<T> answer) {
         return answer.exceptionally(wrapped -> {
             Throwable failure = cause(wrapped);
-            if (!(failure instanceof RedisCommandExecutionException)
+            if (failure instanceof TimeoutException
+                    || failure instanceof RedisCommandTimeoutException
                     || String.valueOf(failure.getMessage()).contains("READONLY")) {
                 giveUp(open);
+            }
+            if (!(failure instanceof RedisCommandExecutionException)) {
+                connector.refreshTopology();
             }
             throw translated(failure);
         });
@@ -200,7 +205,6 @@ final class LettuceDriver implements RedisDriver {
                 && attempt.getNow(null) == failed
                 && current.compareAndSet(attempt, null)) {
             failed.close();
-            connector.refreshTopology();
         }
     }
 

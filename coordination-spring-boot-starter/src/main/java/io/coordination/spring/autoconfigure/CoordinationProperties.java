@@ -305,7 +305,7 @@ public record CoordinationProperties(
     /**
      * How a database is used.
      *
-     * @param dataSource Name of the DataSource bean for locks, where there are several. The only or primary one by default.
+     * @param dataSource Name of the DataSource bean for locks, where there are several. The only or primary one by default. Locks use a bean beside the primary one as it is; otherwise they open connections with its settings.
      * @param lockTable Table in which coordination.store=jdbc keeps who holds which lock.
      * @param fenceTable Table in which the fencing guard keeps the largest token of each lock.
      * @param inboxTable Table in which subscribers keep which messages they have handled.

@@ -3,6 +3,7 @@ package io.coordination.spring.autoconfigure;
 import io.coordination.jdbc.JdbcLeaseStore;
 import io.coordination.jdbc.JdbcStateStore;
 import io.coordination.jdbc.LockTable;
+import io.coordination.jdbc.NetworkTimeout;
 import io.coordination.jdbc.StateTable;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Jdbc;
 import io.coordination.spring.autoconfigure.TableInitializer.Table;
@@ -205,8 +206,10 @@ final class DataSources {
     private boolean hasStates(DataSource dataSource) {
         String table = jdbc.stateTable();
         try (Connection own = dataSource.getConnection()) {
-            List<String> unused = new JdbcTemplate(new SingleConnectionDataSource(own, true))
-                    .queryForList("select id from " + table + " where id = ''", String.class);
+            Object unused = NetworkTimeout.during(
+                    own,
+                    () -> new JdbcTemplate(new SingleConnectionDataSource(own, true))
+                            .queryForList("select id from " + table + " where id = ''", String.class));
             return true;
         } catch (BadSqlGrammarException missing) {
             return false;

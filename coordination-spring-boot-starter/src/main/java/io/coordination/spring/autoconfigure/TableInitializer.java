@@ -5,6 +5,7 @@ import io.coordination.jdbc.InboxTable;
 import io.coordination.jdbc.JdbcLeaseStore;
 import io.coordination.jdbc.LockTable;
 import io.coordination.jdbc.MailboxTable;
+import io.coordination.jdbc.NetworkTimeout;
 import io.coordination.jdbc.OutboxTable;
 import io.coordination.jdbc.StateTable;
 import io.coordination.runtime.Workers;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
-import java.util.stream.StreamSupport;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +34,9 @@ import org.springframework.boot.sql.init.DatabaseInitializationSettings;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.Resource;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
 /**
@@ -112,10 +114,11 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
 
     @Override
     protected void runScripts(Scripts scripts) {
-        List<Resource> named = StreamSupport.stream(scripts.spliterator(), false)
-                .map(this::withName)
-                .toList();
-        Scripts ours = new Scripts(named).encoding(StandardCharsets.UTF_8);
+        ResourceDatabasePopulator ours = new ResourceDatabasePopulator();
+        scripts.forEach(script -> ours.addScript(withName(script)));
+        ours.setSqlScriptEncoding(StandardCharsets.UTF_8.name());
+        // Keeps comments in the script, which Spring removes: MySQL and MariaDB read settings in them
+        ours.setBlockCommentStartDelimiter("/*-");
         try {
             create(ours);
         } catch (DataAccessException failure) {
@@ -149,11 +152,11 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
         throw failure;
     }
 
-    private void create(Scripts scripts) {
+    private void create(ResourceDatabasePopulator scripts) {
         precondition.run();
         for (int attempt = 1; ; attempt++) {
             try {
-                super.runScripts(scripts);
+                run(scripts);
                 return;
             } catch (DataAccessException failure) {
                 if (attempt == ATTEMPTS || isAway(failure)) {
@@ -163,7 +166,18 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
         }
     }
 
-    private void createLater(Scripts scripts) {
+    private void run(ResourceDatabasePopulator scripts) {
+        try (Connection connection = getDataSource().getConnection()) {
+            Object unused = NetworkTimeout.during(connection, () -> {
+                scripts.execute(new SingleConnectionDataSource(connection, true));
+                return scripts;
+            });
+        } catch (SQLException silent) {
+            throw new CannotGetJdbcConnectionException("No connection to create the table " + name, silent);
+        }
+    }
+
+    private void createLater(ResourceDatabasePopulator scripts) {
         while (!isClosed) {
             LockSupport.parkNanos(PAUSE);
             try {
@@ -194,12 +208,6 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
     @Override
     public void destroy() {
         isClosed = true;
-    }
-
-    /** Keeps comments in the script, which Spring removes: MySQL and MariaDB read settings in them. */
-    @Override
-    protected void customize(ResourceDatabasePopulator populator) {
-        populator.setBlockCommentStartDelimiter("/*-");
     }
 
     private Resource withName(Resource script) {

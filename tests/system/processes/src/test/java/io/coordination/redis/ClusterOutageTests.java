@@ -1,0 +1,121 @@
+package io.coordination.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.ProcessId;
+import io.coordination.lock.AcquireAnswer;
+import io.coordination.lock.Holder;
+import io.coordination.lock.LeaseBatches;
+import io.coordination.lock.LeaseRequest;
+import io.coordination.lock.RenewAnswer;
+import io.coordination.lock.Resource;
+import io.coordination.lock.Ticket;
+import io.coordination.stomp.FreePort;
+import io.coordination.time.Moment;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.data.redis.connection.ClusterSlotHashUtil;
+import org.springframework.data.redis.connection.RedisClusterConfiguration;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol;
+import redis.embedded.RedisServer;
+
+/** One of two masters of a Redis Cluster ends. */
+class ClusterOutageTests {
+
+    private static final int SLOTS = 16_384;
+
+    @Test
+    @Timeout(120)
+    void theLeasesOnTheOtherMasterAreStillRenewed(@TempDir Path folder) throws Exception {
+        List<Integer> ports = List.of(FreePort.find(), FreePort.find());
+        List<RedisServer> servers = new ArrayList<>();
+        LettuceConnectionFactory factory =
+                new LettuceConnectionFactory(new RedisClusterConfiguration().clusterNode("127.0.0.1", ports.get(0)));
+        try {
+            for (int half = 0; half < 2; half++) {
+                servers.add(master(folder, ports.get(half), half));
+            }
+            command(ports.get(0), "MEET", "127.0.0.1", "" + ports.get(1));
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> ports.stream()
+                            .allMatch(port -> command(port, "INFO").contains("cluster_state:ok")));
+            factory.start();
+            LeaseBatches batches = new RedisLeaseStore(new DedicatedRedisConnections(factory), "shop", 0).batches();
+            List<LeaseRequest> held = IntStream.range(0, 100)
+                    .mapToObj(ClusterOutageTests::request)
+                    .toList();
+            assertThat(batches.acquire(held))
+                    .map(CompletableFuture::join)
+                    .hasOnlyElementsOfType(AcquireAnswer.Granted.class);
+            List<Boolean> onFirst = held.stream()
+                    .map(request -> ClusterSlotHashUtil.calculateSlot(
+                                    "shop:lock:4:seat:" + request.resource().key())
+                            < SLOTS / 2)
+                    .toList();
+
+            servers.get(1).stop();
+
+            for (int round = 0; round < 3; round++) {
+                assertThat(batches.renew(held))
+                        .map(answer -> answer.handle((renewed, failure) -> renewed instanceof RenewAnswer.Renewed)
+                                .join())
+                        .isEqualTo(onFirst)
+                        .contains(true, false);
+            }
+        } finally {
+            factory.destroy();
+            for (RedisServer server : servers) {
+                server.stop();
+            }
+        }
+    }
+
+    private static RedisServer master(Path folder, int port, int half) throws IOException {
+        RedisServer server = RedisServer.newRedisServer()
+                .port(port)
+                .setting("save \"\"")
+                .setting("cluster-enabled yes")
+                .setting("cluster-node-timeout 120000")
+                .setting("cluster-config-file " + folder.resolve(port + ".conf"))
+                .build();
+        server.start();
+        command(
+                port,
+                Stream.concat(
+                                Stream.of("ADDSLOTS"),
+                                IntStream.range(half * SLOTS / 2, (half + 1) * SLOTS / 2)
+                                        .mapToObj(Integer::toString))
+                        .toArray(String[]::new));
+        return server;
+    }
+
+    private static String command(int port, String... words) {
+        try (Jedis redis = new Jedis("127.0.0.1", port, 60_000)) {
+            return new String((byte[]) redis.sendCommand(Protocol.Command.CLUSTER, words), StandardCharsets.UTF_8);
+        }
+    }
+
+    private static LeaseRequest request(int seat) {
+        ProcessId self = new ProcessId("a", 1);
+        return new LeaseRequest(
+                Resource.of("seat", "" + seat),
+                new Ticket(seat + 1, self),
+                Duration.ofHours(1),
+                new Holder(self, "main"),
+                new Moment(0, 0));
+    }
+}
