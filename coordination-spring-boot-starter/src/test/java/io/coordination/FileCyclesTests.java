@@ -31,6 +31,8 @@ class FileCyclesTests {
             "CoordinationProperties PeerRules PropertyRules",
             "LockNotAcquiredException Refusal",
             "TransitionFailedException TransitionResult",
+            // A sealed type and its alternatives
+            "Dialect H2Dialect MySqlDialect OtherDialect PostgresDialect",
             // The state of one operation, claim or handle
             "Caller Run Step Turn Undoing Wait",
             "OperationCall UnseenWaits",

@@ -203,7 +203,7 @@ final class BatchDispatcher {
 
     /** Frees the place of a batch, and tells the answers that it has. Others are told when they come. */
     private void land(Flight flight) {
-        if (!locked(() -> flights.removeIf(each -> each == flight))) {
+        if (!locked(() -> flights.remove(flight))) {
             return;
         }
         Map<Boolean, List<Sent>> byDone = flight.sent().stream()

@@ -15,7 +15,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -144,61 +143,50 @@ final class LeaseHandle implements Lease {
     @Override
     public boolean closeAndWait() {
         CompletableFuture<Boolean> confirmation = closeForConfirmation();
-        boolean isInterrupted = false;
         try {
-            while (confirmation != null) {
-                try {
-                    return confirmation.get(CONFIRMATION_TIMEOUT, TimeUnit.NANOSECONDS);
-                } catch (InterruptedException interrupted) {
-                    isInterrupted = true;
-                    // Further interrupts must not make the wait longer
-                    Object unused = Callbacks.completeOnTimeout(
-                            confirmation, false, CONFIRMATION_TIMEOUT, TimeUnit.NANOSECONDS);
-                }
-            }
-            return true;
+            return confirmation.get(CONFIRMATION_TIMEOUT, TimeUnit.NANOSECONDS);
+        } catch (InterruptedException interrupted) {
+            boolean isReleased = bounded(confirmation).join();
+            InterruptibleThread.interruptAgain();
+            return isReleased;
         } catch (ExecutionException | TimeoutException unconfirmed) {
             // Later waits for the same release end at once
-            Objects.requireNonNull(confirmation).complete(false);
+            confirmation.complete(false);
             return false;
-        } finally {
-            if (isInterrupted) {
-                InterruptibleThread.interruptAgain();
-            }
         }
     }
 
     @Override
     public CompletableFuture<Boolean> closeAsync() {
         CompletableFuture<Boolean> confirmation = closeForConfirmation();
-        if (confirmation == null || confirmation.isDone()) {
-            return CompletableFuture.completedFuture(confirmation == null || confirmation.join());
+        if (confirmation.isDone()) {
+            return confirmation.copy();
         }
-        Object unusedSelf =
-                Callbacks.completeOnTimeout(confirmation, false, CONFIRMATION_TIMEOUT, TimeUnit.NANOSECONDS);
         // Stages of the caller must not run on the threads of the store
         CompletableFuture<Boolean> result = new CompletableFuture<>();
         Runnable callback = manager.callbacks.apply(() -> result.complete(confirmation.join()));
-        Object unused = confirmation.thenRun(callback).exceptionally(rejected -> {
+        Object unused = bounded(confirmation).thenRun(callback).exceptionally(rejected -> {
             result.complete(confirmation.join());
             return null;
         });
         return result;
     }
 
-    /** Returns null if no release of this lease waits for the store. */
-    private @Nullable CompletableFuture<Boolean> closeForConfirmation() {
+    private static CompletableFuture<Boolean> bounded(CompletableFuture<Boolean> confirmation) {
+        return Callbacks.completeOnTimeout(confirmation, false, CONFIRMATION_TIMEOUT, TimeUnit.NANOSECONDS);
+    }
+
+    private CompletableFuture<Boolean> closeForConfirmation() {
         Stripe stripe = manager.stripes.apply(resource());
         if (CLOSED.compareAndSet(this, 0, 1) && grant.closeHandle()) {
-            return stripe.<Grant, @Nullable CompletableFuture<Boolean>>step(resource(), grant, (lock, ended, now) -> {
+            return stripe.step(resource(), grant, (lock, ended, now) -> {
                 lock.released(ended, now);
                 return lock.confirmation(ended);
             });
         }
         return grant.isOver()
-                ? stripe.<Grant, @Nullable CompletableFuture<Boolean>>step(
-                        resource(), grant, (lock, ended, now) -> lock.confirmation(ended))
-                : null;
+                ? stripe.step(resource(), grant, (lock, ended, now) -> lock.confirmation(ended))
+                : Releases.NONE_PENDING;
     }
 
     private void step(BiConsumer<ResourceLock, Moment> step) {

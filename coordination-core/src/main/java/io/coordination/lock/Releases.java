@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** Repeats each release until the store confirms it, or until the lease, which is not renewed any more, must have run out. */
 final class Releases {
 
+    static final CompletableFuture<Boolean> NONE_PENDING = CompletableFuture.completedFuture(true);
+
     /** Beyond so many the lease of the oldest is left to run out. */
     private static final int MOST = 16;
 
@@ -52,10 +54,9 @@ final class Releases {
         return isReleased && pending.remove(release);
     }
 
-    @Nullable
     CompletableFuture<Boolean> confirmation(Ticket ticket) {
         Pending release = find(ticket);
-        return release == null ? null : release.confirmation;
+        return release == null ? NONE_PENDING : release.confirmation;
     }
 
     private @Nullable Pending find(Ticket ticket) {

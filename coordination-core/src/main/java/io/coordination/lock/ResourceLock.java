@@ -226,8 +226,7 @@ final class ResourceLock {
         return grant;
     }
 
-    /** Completes when the store has answered the release of the lease of a grant; null if no such release is pending. */
-    @Nullable
+    /** Completes when the store has answered the release of the lease of a grant; at once if no such release is pending. */
     CompletableFuture<Boolean> confirmation(Grant ended) {
         return releases.confirmation(ended.tenure.ticket);
     }

@@ -24,7 +24,7 @@ final class CallersTransaction {
     private final OwnConnections own;
 
     CallersTransaction(DataSource dataSource) {
-        this.dataSource = OwnConnections.target(dataSource);
+        this.dataSource = KnownDataSources.outsideOfTransactions(dataSource);
         this.jdbc = new JdbcTemplate(this.dataSource, true);
         this.own = new OwnConnections(this.dataSource, NetworkTimeout.LONG);
     }

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Executor;
@@ -158,7 +159,7 @@ final class ConnectionPool implements AutoCloseable {
     }
 
     private void closeIdle(Predicate<Entry> which) {
-        for (Entry entry : idle) {
+        for (Entry entry : List.copyOf(idle)) {
             if (which.test(entry) && idle.remove(entry)) {
                 close(entry);
             }

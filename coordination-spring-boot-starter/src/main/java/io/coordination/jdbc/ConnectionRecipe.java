@@ -48,8 +48,9 @@ record ConnectionRecipe(
                     ? DriverManager.getDriver(url)
                     : BeanUtils.instantiateClass(ClassUtils.resolveClassName(driverClass, null), Driver.class);
             SimpleDriverDataSource direct = new SimpleDriverDataSource(driver, url, properties);
-            return Objects.requireNonNull(
-                    direct.getConnection(user, password), "The driver does not accept the URL of the pool.");
+            direct.setUsername(user);
+            direct.setPassword(password);
+            return Objects.requireNonNull(direct.getConnection(), "The driver does not accept the URL of the pool.");
         };
     }
 

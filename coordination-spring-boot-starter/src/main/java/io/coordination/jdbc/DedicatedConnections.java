@@ -47,7 +47,7 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
 
     /** Opens nothing yet. */
     public DedicatedConnections(DataSource application, LockTable table) {
-        this.application = OwnConnections.target(application);
+        this.application = KnownDataSources.outsideOfTransactions(application);
         this.table = table.name();
     }
 

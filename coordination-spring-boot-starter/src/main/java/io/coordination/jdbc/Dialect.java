@@ -64,6 +64,11 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Other
 
     // ---- connections
 
+    /** Trying it out is no way to know: HikariCP closes a connection whose driver refuses the call. */
+    default boolean hasNetworkTimeout() {
+        return true;
+    }
+
     /** Properties of the driver that end a login to a silent server. */
     default Map<String, String> loginTimeouts() {
         return Map.of();

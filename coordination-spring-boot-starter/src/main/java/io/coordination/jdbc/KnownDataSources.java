@@ -15,6 +15,7 @@ import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.PropertyAccessor;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.util.ClassUtils;
 
 /** Finds the pool or the driver behind the wrappers of a data source, and reads its present settings. */
@@ -36,6 +37,13 @@ final class KnownDataSources {
             "org.h2.jdbcx.JdbcDataSource", KnownDataSources::unpooled);
 
     private KnownDataSources() {}
+
+    /** The data source behind a proxy that hands out the connection of the caller's transaction. */
+    static DataSource outsideOfTransactions(DataSource dataSource) {
+        return dataSource instanceof TransactionAwareDataSourceProxy proxy
+                ? Objects.requireNonNull(proxy.getTargetDataSource())
+                : dataSource;
+    }
 
     /** Returns null if the data source is of an unknown kind, or hides its settings. */
     static @Nullable ConnectionRecipe recipe(DataSource outermost) throws Exception {

@@ -32,7 +32,7 @@ final class LockRows {
         this.table = table.name();
         this.format = TableFormat.of(jdbc, table.name(), table.application());
         this.now = dialect.now();
-        this.rules = new TakeRules(table.name(), format, now);
+        this.rules = new TakeRules(table.name(), format.lastColumn(), format.lastValue(), now);
     }
 
     String id(Resource resource) {

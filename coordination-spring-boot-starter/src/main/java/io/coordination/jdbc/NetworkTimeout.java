@@ -2,6 +2,7 @@ package io.coordination.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -32,17 +33,16 @@ public final class NetworkTimeout {
 
     /** Returns the timeout before. */
     static int set(Connection connection, int millis) throws SQLException {
+        if (!Dialect.of(connection).hasNetworkTimeout()) {
+            return millis;
+        }
         try {
             int before = connection.getNetworkTimeout();
             if (before != millis) {
                 connection.setNetworkTimeout(Runnable::run, millis);
             }
             return before;
-        } catch (SQLException notThere) {
-            // Not every driver says so with a SQLFeatureNotSupportedException
-            if (connection.isClosed()) {
-                throw notThere;
-            }
+        } catch (SQLFeatureNotSupportedException notThere) {
             return millis;
         }
     }

@@ -12,6 +12,11 @@ record OtherDialect(String product) implements Dialect {
     }
 
     @Override
+    public boolean hasNetworkTimeout() {
+        return product.equals("Oracle") || product.equals("Microsoft SQL Server");
+    }
+
+    @Override
     public void requireLocks(JdbcOperations jdbc) {
         throw refusal();
     }

@@ -23,7 +23,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
-import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ClassUtils;
@@ -55,15 +54,9 @@ final class OwnConnections {
 
     OwnConnections(DataSource dataSource, Duration timeout) {
         this.dedicated = dataSource instanceof DedicatedConnections own ? own : null;
-        this.dataSource = new DelegatingDataSource(dedicated == null ? target(dataSource) : dedicated.application());
+        this.dataSource = new DelegatingDataSource(
+                dedicated == null ? KnownDataSources.outsideOfTransactions(dataSource) : dedicated.application());
         this.timeout = timeout;
-    }
-
-    /** The data source behind a proxy that hands out the connection of the caller's transaction. */
-    static DataSource target(DataSource dataSource) {
-        return dataSource instanceof TransactionAwareDataSourceProxy proxy
-                ? Objects.requireNonNull(proxy.getTargetDataSource())
-                : dataSource;
     }
 
     /** Repeats the statements after a deadlock and the like, so a repetition must do no harm. */

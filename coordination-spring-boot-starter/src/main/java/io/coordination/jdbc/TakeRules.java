@@ -10,16 +10,18 @@ package io.coordination.jdbc;
  *   <li>If the next ticket has missed its reservation, more waiters may be dead. The row then says that the queue is not to be trusted.
  * </ul>
  *
+ * @param lastColumn the end of the columns of an insert, for the application
+ * @param lastValue the end of its values
  * @param now SQL for the present time of the database
  */
-record TakeRules(String table, TableFormat format, String now) {
+record TakeRules(String table, String lastColumn, String lastValue, String now) {
 
     private static final String COLUMNS =
             "id, lock_name, lock_key, owner, ticket, thread, token_base, lease_until, next_owner, next_ticket, others_wait";
 
     /** The columns of an insert, in brackets. */
     String columns() {
-        return "(" + COLUMNS + format.lastColumn() + ")";
+        return "(" + COLUMNS + lastColumn + ")";
     }
 
     /**
@@ -29,7 +31,7 @@ record TakeRules(String table, TableFormat format, String now) {
      * @param tokenBase an expression whose value is the present time
      */
     String row(String claim, String tokenBase, String lease) {
-        return claim + ", " + tokenBase + ", " + now + " + " + lease + ", '', 0, 0" + format.lastValue();
+        return claim + ", " + tokenBase + ", " + now + " + " + lease + ", '', 0, 0" + lastValue;
     }
 
     /**

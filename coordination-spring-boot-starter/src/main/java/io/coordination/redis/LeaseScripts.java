@@ -115,9 +115,10 @@ final class LeaseScripts implements LeaseBatches {
         if (replicated != null) {
             return null;
         }
-        long base = (Long) REACQUIRE
-                .run(
-                        connections.calls(),
+        long base = (Long) connections
+                .calls()
+                .call(
+                        REACQUIRE,
                         List.of(key(request.resource())),
                         released.toString(),
                         request.ticket().toString(),
@@ -172,7 +173,7 @@ final class LeaseScripts implements LeaseBatches {
 
     /** Fails if Redis does not answer, and needs no other rights than locks. */
     void ping() {
-        Object unused = FREE.run(connections.calls(), List.of());
+        Object unused = connections.calls().call(FREE, List.of());
     }
 
     void close() {

@@ -202,7 +202,7 @@ final class LettuceDriver implements RedisDriver {
         CompletableFuture<Open> attempt = current.get();
         if (attempt != null
                 && !attempt.isCompletedExceptionally()
-                && attempt.getNow(null) == failed
+                && failed.equals(attempt.getNow(null))
                 && current.compareAndSet(attempt, null)) {
             failed.close();
         }

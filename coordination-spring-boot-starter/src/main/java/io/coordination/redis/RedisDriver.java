@@ -51,6 +51,12 @@ interface RedisDriver extends AutoCloseable {
     /** Sends all invocations without waiting in between. Texts in answers are strings, and numbers are longs. */
     List<CompletableFuture<List<?>>> run(Script script, List<Invocation> invocations);
 
+    /** Runs one invocation, and blocks until Redis has answered. */
+    default List<?> call(Script script, List<String> keys, String... arguments) {
+        return await(
+                run(script, List.of(new Invocation(keys, List.of(arguments)))).get(0));
+    }
+
     /** Returns a section of INFO for each server. */
     List<Properties> info(String section);
 

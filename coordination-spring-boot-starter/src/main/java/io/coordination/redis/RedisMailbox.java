@@ -47,8 +47,8 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
         // An answer that comes before the subscription would be lost
         own.tried.join();
         // The key is never written. In a cluster it sends all packets to one server, which keeps their order
-        Object unused = SEND.run(
-                redis,
+        Object unused = redis.call(
+                SEND,
                 List.of(prefix + address),
                 packets.stream()
                         .flatMap(packet -> Stream.of(prefix + packet.to(), packet.text()))

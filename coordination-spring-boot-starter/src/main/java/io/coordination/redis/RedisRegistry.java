@@ -26,17 +26,17 @@ public final class RedisRegistry implements Registry {
     @Override
     public void put(String id, ProcessId process, String details, Duration lifetime) {
         Object unused =
-                REGISTER.run(redis, List.of(key), id, process + "\n" + details, Long.toString(lifetime.toMillis()));
+                redis.call(REGISTER, List.of(key), id, process + "\n" + details, Long.toString(lifetime.toMillis()));
     }
 
     @Override
     public void remove(String id) {
-        Object unused = UNREGISTER.run(redis, List.of(key), id);
+        Object unused = redis.call(UNREGISTER, List.of(key), id);
     }
 
     @Override
     public List<Entry> list() {
-        return INSTANCES.run(redis, List.of(key)).stream()
+        return redis.call(INSTANCES, List.of(key)).stream()
                 .filter(Objects::nonNull)
                 .map(value -> value.toString().split("\n"))
                 .map(lines -> new Entry(

@@ -80,7 +80,7 @@ public final class RedisStateStore implements SharedStateStore {
 
     private List<?> run(Script script, String machine, String key, String... arguments) {
         String thing = prefix + ":state:" + machine.length() + ":" + machine + ":" + key;
-        return script.run(redis, List.of(thing), arguments);
+        return redis.call(script, List.of(thing), arguments);
     }
 
     private static String text(List<?> row, int column) {

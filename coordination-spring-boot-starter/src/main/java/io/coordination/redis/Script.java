@@ -26,10 +26,4 @@ record Script(RedisScript<List> text) {
             throw new UncheckedIOException("The script " + file + " could not be read.", e);
         }
     }
-
-    /** Blocks until Redis has answered. */
-    List<?> run(RedisDriver redis, List<String> keys, String... arguments) {
-        return RedisDriver.await(redis.run(this, List.of(new RedisDriver.Invocation(keys, List.of(arguments))))
-                .get(0));
-    }
 }

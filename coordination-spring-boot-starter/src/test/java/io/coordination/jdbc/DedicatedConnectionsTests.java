@@ -285,7 +285,7 @@ class DedicatedConnectionsTests {
         pool.setMinPoolSize(1);
         pool.setInitialPoolSize(1);
         pool.setMaxPoolSize(1);
-        opened.add(pool::close);
+        opened.add(pool);
         return pool;
     }
 

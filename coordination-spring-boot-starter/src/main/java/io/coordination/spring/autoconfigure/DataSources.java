@@ -20,7 +20,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
-import org.springframework.boot.jdbc.DataSourceBuilder;
 import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.core.env.Environment;
 import org.springframework.dao.DataAccessException;
@@ -92,18 +91,6 @@ final class DataSources {
                     "coordination.store", "jdbc", String.valueOf(unsupported.getMessage()));
         } catch (SQLException silent) {
             throw new CannotGetJdbcConnectionException("The database of the locks does not answer", silent);
-        }
-    }
-
-    /** {@return the address and the driver of a pool; null if they are unknown} */
-    static @Nullable SimpleDriverDataSource settings(DataSource pool) {
-        try {
-            SimpleDriverDataSource direct = DataSourceBuilder.derivedFrom(pool)
-                    .type(SimpleDriverDataSource.class)
-                    .build();
-            return direct.getUrl() == null ? null : direct;
-        } catch (RuntimeException notTold) {
-            return null;
         }
     }
 
@@ -225,7 +212,7 @@ final class DataSources {
      */
     boolean mayBePostgres() {
         DataSource dataSource = named();
-        SimpleDriverDataSource settings = settings(dataSource);
+        SimpleDriverDataSource settings = PoolAddress.of(dataSource);
         DatabaseDriver driver =
                 settings == null ? DatabaseDriver.UNKNOWN : DatabaseDriver.fromJdbcUrl(settings.getUrl());
         if (driver != DatabaseDriver.UNKNOWN) {

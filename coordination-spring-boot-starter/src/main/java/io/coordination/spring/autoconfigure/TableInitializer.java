@@ -105,7 +105,7 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
     /** By its address if possible: that needs no connection for each table. */
     @Override
     protected boolean isEmbeddedDatabase() {
-        SimpleDriverDataSource settings = DataSources.settings(getDataSource());
+        SimpleDriverDataSource settings = PoolAddress.of(getDataSource());
         return settings == null || settings.getDriver() == null
                 ? super.isEmbeddedDatabase()
                 : EmbeddedDatabaseConnection.isEmbedded(

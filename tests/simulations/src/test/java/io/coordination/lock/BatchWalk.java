@@ -37,8 +37,8 @@ final class BatchWalk {
     private static final List<Resource> SEATS = IntStream.range(0, 5)
             .mapToObj(seat -> Resource.of("seat", "" + seat))
             .toList();
-    private static final Exception FAILURE = new Exception("injected");
 
+    private final Exception failure = new Exception("injected");
     private final Random random;
     private final Map<String, Integer> counts;
     private final HybridClock bases = new HybridClock();
@@ -171,7 +171,7 @@ final class BatchWalk {
 
         void tick() {
             List<Reply> replies = new ArrayList<>();
-            queue.expire(now().nanos(), FAILURE, replies);
+            queue.expire(now().nanos(), failure, replies);
             replies.forEach(reply -> count("timeouts"));
             tell(replies);
             require(
@@ -222,8 +222,8 @@ final class BatchWalk {
             Map<StoreCall, Object> answers = new LinkedHashMap<>();
             for (StoreCall call : batch.calls()) {
                 boolean failsAlone = fails(12);
-                Object answer = (isLost || failsAlone) && random.nextBoolean() ? FAILURE : atStore(call);
-                answers.put(call, isLost || failsAlone ? StoreCall.unknown(call.kind, FAILURE) : answer);
+                Object answer = (isLost || failsAlone) && random.nextBoolean() ? failure : atStore(call);
+                answers.put(call, isLost || failsAlone ? StoreCall.unknown(call.kind, failure) : answer);
                 count(isLost ? "failed with their batch" : failsAlone ? "failed alone" : "succeeded");
             }
             underWay.add(() -> {
@@ -339,7 +339,7 @@ final class BatchWalk {
         private void submit(StoreCall call) {
             if (!queue.add(call, now().nanos())) {
                 count("rejections");
-                call.latestCaller().reply.accept(StoreCall.unknown(call.kind, FAILURE));
+                call.latestCaller().reply.accept(StoreCall.unknown(call.kind, failure));
             }
             require(queue.size() - unsentRenewals.size() <= LIMITS.waiting(), "the queue is beyond its bound");
         }

@@ -48,7 +48,11 @@ class FastPathTests {
 
         assertThat(effects)
                 .hasExactlyElementsOfTypes(
-                        Effect.Give.class, Effect.Ended.class, Effect.Release.class, Effect.Ask.class);
+                        Effect.Give.class,
+                        Effect.Ended.class,
+                        Effect.Release.class,
+                        Effect.Confirm.class,
+                        Effect.Ask.class);
     }
 
     @Test
