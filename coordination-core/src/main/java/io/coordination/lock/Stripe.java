@@ -6,7 +6,6 @@ import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,8 +41,8 @@ final class Stripe {
     private final BooleanSupplier tryToEnter = lock::tryLock;
     private final Map<Resource, Entry> entries = new HashMap<>();
     private final ArrayDeque<Entry> lingering = new ArrayDeque<>();
-    final TreeSet<Entry> timers = new TreeSet<>(
-            Comparator.<Entry>comparingLong(entry -> entry.timer).thenComparingLong(entry -> entry.number));
+    final TreeSet<Entry> timers = new TreeSet<>((one, other) ->
+            one.timer != other.timer ? Long.compare(one.timer, other.timer) : Long.compare(one.number, other.number));
     private long numbers;
 
     /** A step that gets its argument, so that no lambda is allocated for each call. */
