@@ -15,14 +15,15 @@ final class Throughput implements Measurement {
     static final int MANY_THREADS = 200;
 
     /** Iterations for each subject before the first round. The JIT compiler takes a core until the code is compiled. */
-    private static final int WARM_UP = 2;
+    private static final int WARM_UP = 6;
 
+    /** One thread comes last: its few calls would never get its code compiled. */
     private enum Setting {
-        ONE_REUSED("One thread, reused keys", 1, Keys.REUSED),
-        ONE_NEW("One thread, new keys", 1, Keys.NEW),
         MANY_REUSED("200 threads, reused keys", MANY_THREADS, Keys.REUSED),
         MANY_NEW("200 threads, new keys", MANY_THREADS, Keys.NEW),
-        MANY_HOT("200 threads in two instances, one hot key", MANY_THREADS, Keys.HOT);
+        MANY_HOT("200 threads in two instances, one hot key", MANY_THREADS, Keys.HOT),
+        ONE_REUSED("One thread, reused keys", 1, Keys.REUSED),
+        ONE_NEW("One thread, new keys", 1, Keys.NEW);
 
         final String label;
         final int threads;
