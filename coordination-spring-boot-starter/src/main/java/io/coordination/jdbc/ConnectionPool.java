@@ -87,7 +87,7 @@ final class ConnectionPool implements AutoCloseable {
             try {
                 result = work.on(entry.connection());
             } catch (SQLException | RuntimeException | Error failure) {
-                if (failure instanceof Exception exception && SqlErrors.isOfOneRow(exception)) {
+                if (failure instanceof Exception exception && SqlErrors.isOfTheStatement(exception)) {
                     keep(entry);
                 } else {
                     // After a failover, a connection can be alive and lead to a server that only reads

@@ -62,6 +62,19 @@ final class KnownDataSources {
         return null;
     }
 
+    /** Returns null if a pool of HikariCP has room, so that it waits for the database. Not the pool's own text, which may show a password. */
+    static @Nullable String nameIfExhausted(DataSource pool) {
+        PropertyAccessor state = new BeanWrapperImpl(pool);
+        if (!state.isReadableProperty("hikariPoolMXBean.activeConnections")) {
+            return ClassUtils.getUserClass(pool).getName();
+        }
+        return Objects.equals(
+                        state.getPropertyValue("hikariPoolMXBean.activeConnections"),
+                        state.getPropertyValue("maximumPoolSize"))
+                ? text(state, "poolName")
+                : null;
+    }
+
     private static @Nullable DataSource inside(DataSource wrapper) throws Exception {
         if (wrapper instanceof Advised proxy) {
             // Also the present target of a bean that is refreshed with new credentials

@@ -16,7 +16,6 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -25,7 +24,6 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
-import org.springframework.util.ClassUtils;
 
 /** Runs statements outside of the caller's transaction. Each is committed at once. */
 final class OwnConnections {
@@ -49,9 +47,6 @@ final class OwnConnections {
     /** Since when each thread waits for a connection of the data source. */
     private final Map<Thread, Long> waiting = new ConcurrentHashMap<>();
 
-    /** Whether a call has failed for the network or the database since the last success. Then the pool is not to blame. */
-    private volatile boolean isUnreachable;
-
     OwnConnections(DataSource dataSource, Duration timeout) {
         this.dedicated = dataSource instanceof DedicatedConnections own ? own : null;
         this.dataSource = new DelegatingDataSource(
@@ -67,13 +62,8 @@ final class OwnConnections {
     <T> T run(Purpose purpose, Function<JdbcTemplate, T> statements) {
         for (int attempt = 1; ; attempt++) {
             try {
-                T result = runOnce(purpose, statements);
-                isUnreachable = false;
-                return result;
+                return runOnce(purpose, statements);
             } catch (DataAccessException failure) {
-                if (SqlErrors.isUnreachable(failure)) {
-                    isUnreachable = true;
-                }
                 if (attempt == ATTEMPTS || !SqlErrors.isWorthAnotherAttempt(failure)) {
                     throw failure;
                 }
@@ -94,19 +84,15 @@ final class OwnConnections {
         long now = System.nanoTime();
         long waited =
                 waiting.values().stream().mapToLong(since -> now - since).max().orElse(0);
-        return waited < LONG_WAIT || isUnreachable
+        if (waited < LONG_WAIT) {
+            return null;
+        }
+        String pool = KnownDataSources.nameIfExhausted(Objects.requireNonNull(dataSource.getTargetDataSource()));
+        return pool == null
                 ? null
-                : "The connection pool " + poolName() + " has had no connection for the locks for "
+                : "The connection pool " + pool + " has had no connection for the locks for "
                         + TimeUnit.NANOSECONDS.toMillis(waited)
                         + " ms: it is exhausted, or cannot connect. Give the locks a DataSource of their own, and name it in coordination.jdbc.data-source.";
-    }
-
-    /** The text of some pools shows their URL, which may have a password. */
-    private String poolName() {
-        DataSource pool = Objects.requireNonNull(dataSource.getTargetDataSource());
-        BeanWrapperImpl properties = new BeanWrapperImpl(pool);
-        Object name = properties.isReadableProperty("poolName") ? properties.getPropertyValue("poolName") : null;
-        return name == null ? ClassUtils.getUserClass(pool).getName() : name.toString();
     }
 
     private <T> T runOnce(Purpose purpose, Function<JdbcTemplate, T> statements) {

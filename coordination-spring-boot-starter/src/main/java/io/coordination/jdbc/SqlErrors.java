@@ -27,11 +27,6 @@ final class SqlErrors {
 
     private SqlErrors() {}
 
-    /** Class 08 of the standard. A pool that is only exhausted gives no such state. */
-    static boolean isUnreachable(Exception failure) {
-        return state(failure).startsWith("08");
-    }
-
     /** Whether the database is up, and refuses the credentials or one more connection. */
     static boolean isRefusedLogin(Exception failure) {
         return state(failure).startsWith("28")
@@ -39,11 +34,17 @@ final class SqlErrors {
                 || TOO_MANY_CONNECTIONS.contains(code(failure));
     }
 
-    /** Whether the cause is a row or its values, so that the connection is sound. */
-    static boolean isOfOneRow(Exception failure) {
+    /** Whether the cause is a row, its values or a missing table, so that a new connection would not help. */
+    static boolean isOfTheStatement(Exception failure) {
+        String state = state(failure);
         return isBusy(failure)
-                || state(failure).startsWith("22")
-                || state(failure).startsWith("23");
+                || state.startsWith("22")
+                || state.startsWith("23")
+                || (state.startsWith("42") && !lacksRights(failure));
+    }
+
+    private static boolean lacksRights(Exception failure) {
+        return state(failure).equals(NO_RIGHT_IN_POSTGRES) || NO_RIGHT.contains(code(failure));
     }
 
     /** Deadlocks, serialization failures, and two that insert the same row. */
@@ -73,7 +74,7 @@ final class SqlErrors {
      */
     static RuntimeException explained(DataAccessException failure, String prefix, String table, String script) {
         String reason;
-        if (state(failure).equals(NO_RIGHT_IN_POSTGRES) || NO_RIGHT.contains(code(failure))) {
+        if (lacksRights(failure)) {
             reason = "the user of the DataSource may not use the table " + table
                     + ". Grant it select, insert, update and delete.";
         } else if (state(failure).startsWith("42")) {

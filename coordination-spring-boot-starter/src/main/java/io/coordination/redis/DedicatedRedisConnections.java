@@ -69,9 +69,16 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
 
     /** The caller closes it. */
     RedisDriver newDriver() {
-        return HAS_LETTUCE && factory instanceof LettuceConnectionFactory lettuce
+        return HAS_LETTUCE && factory instanceof LettuceConnectionFactory lettuce && connectsAsUsual(lettuce)
                 ? new LettuceDriver(lettuce)
                 : new TemplateDriver(this);
+    }
+
+    /** A subclass may lead to another database than its client does. */
+    private static boolean connectsAsUsual(LettuceConnectionFactory factory) {
+        return ClassUtils.getMethod(ClassUtils.getUserClass(factory), "getConnection")
+                        .getDeclaringClass()
+                == LettuceConnectionFactory.class;
     }
 
     @Override

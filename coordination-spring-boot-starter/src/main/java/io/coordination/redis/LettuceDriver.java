@@ -118,6 +118,8 @@ final class LettuceDriver implements RedisDriver {
         // Redis counts the replicas that have the writes of one connection
         Open open = translated(open());
         List<CompletableFuture<List<?>>> answers = run(open, script, invocations);
+        // A script that Redis does not know yet is sent again, and would come after the WAIT
+        answers.forEach(answer -> answer.handle((result, failure) -> true).join());
         return new Replicated(
                 answers, await(open, open.commands().waitForReplication(replicas, REPLICATION.toMillis())));
     }

@@ -94,6 +94,19 @@ class HandOverTests {
         serveInOrder(living.get(0), living.subList(1, 4));
     }
 
+    @Test
+    void aWaiterOfAnEarlierReleaseIsWokenWithAllOthers() throws Exception {
+        under.waitAsAnEarlierRelease();
+
+        release(holder);
+
+        assertThat(under.wakeUps()).containsExactly(EVERYBODY);
+        take(waiters.get(0));
+        askInVain(waiters.subList(1, 10));
+        under.wakeUps();
+        serveInOrder(waiters.get(0), waiters.subList(1, 4));
+    }
+
     /** Returns the last holder. */
     private LeaseRequest serveInOrder(LeaseRequest first, List<LeaseRequest> expected) throws Exception {
         LeaseRequest current = first;

@@ -56,6 +56,7 @@ final class StoreAtHand {
     private final BlockingQueue<String> wakeUps = new LinkedBlockingQueue<>();
     private final Runnable sendEnd;
     private final Consumer<Resource> spoil;
+    private final Runnable markUnlisted;
     private final AutoCloseable connections;
 
     StoreAtHand(Kind kind) {
@@ -71,6 +72,8 @@ final class StoreAtHand {
             sendEnd = () -> wakeUps.add(END);
             spoil = resource -> new JdbcTemplate(pool)
                     .execute("alter table " + table.name() + " add check (lock_key <> '" + resource.key() + "')");
+            markUnlisted = () -> new JdbcTemplate(pool)
+                    .update("update " + table.name() + " set others_wait = 1 where others_wait <> 0");
             connections = dedicated;
         } else {
             String prefix = "bätch:" + UUID.randomUUID();
@@ -84,6 +87,8 @@ final class StoreAtHand {
             StringRedisTemplate redis = new StringRedisTemplate(lettuce);
             sendEnd = () -> redis.convertAndSend(prefix + ":wake-ups", END);
             spoil = resource -> redis.opsForValue().set(prefix + ":lock:4:seat:" + resource.key(), "no hash");
+            markUnlisted = () -> redis.keys(prefix + ":lock:*")
+                    .forEach(lock -> redis.opsForHash().put(lock, "others", "1"));
             connections = () -> {
                 listening.close();
                 dedicated.close();
@@ -131,6 +136,11 @@ final class StoreAtHand {
     /** Makes the server refuse each acquisition of a lock with the name seat. */
     void spoil(Resource resource) {
         spoil.accept(resource);
+    }
+
+    /** Writes what releases 0.1 and 0.2 write when they wait behind the next ticket. */
+    void waitAsAnEarlierRelease() {
+        markUnlisted.run();
     }
 
     /** Returns the wake-ups since the last call. */

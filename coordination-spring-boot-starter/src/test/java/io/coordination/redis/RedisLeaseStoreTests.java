@@ -1,6 +1,7 @@
 package io.coordination.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.coordination.ProcessId;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
+import redis.clients.jedis.Jedis;
 import redis.embedded.RedisServer;
 
 /** A Redis that is emptied, started anew, and has fewer replicas than it should. */
@@ -81,6 +83,20 @@ class RedisLeaseStoreTests {
                 .withMessageContaining("Only 0 of 1 replicas know of the lease on \"seat\" [12], which was given back");
         assertThat(new RedisLeaseStore(connections, "test", 0).acquire(request(2)))
                 .isInstanceOf(AcquireAnswer.Granted.class);
+    }
+
+    @Test
+    void replicasAreAwaitedAfterAScriptThatRedisDidNotKnow() {
+        try (RedisConnection redis = connections.getConnection()) {
+            redis.serverCommands().setConfig("slowlog-log-slower-than", "0");
+            assertThatException().isThrownBy(() -> new RedisLeaseStore(connections, "test", 1).acquire(request(1)));
+        }
+        try (Jedis redis = new Jedis("localhost", port, 60_000)) {
+            assertThat(redis.slowlogGet(128))
+                    .as("newest first")
+                    .map(entry -> entry.getArgs().get(0))
+                    .containsSubsequence("WAIT", "EVAL");
+        }
     }
 
     @Test

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.jdbc.JdbcFencingGuard;
+import io.coordination.jdbc.JdbcLeaseStore;
+import io.coordination.jdbc.LockTable;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.FencingToken;
 import io.coordination.lock.Lease;
@@ -176,6 +178,26 @@ class JdbcLocksAutoConfigurationTests {
                 }
                 assertThat(output.getAll()).containsOnlyOnce("Locks cannot open connections of their own");
             });
+        }
+    }
+
+    @Test
+    void anExhaustedPoolOfHikariIsNamed() throws Exception {
+        try (HikariDataSource pool = new HikariDataSource()) {
+            pool.setJdbcUrl("jdbc:h2:mem:exhausted");
+            pool.setPoolName("orders");
+            pool.setMaximumPoolSize(1);
+            JdbcLeaseStore store =
+                    new JdbcLeaseStore(pool, new LockTable(LockTable.DEFAULT_NAME), Duration.ofMinutes(1), null);
+            Connection only = pool.getConnection();
+
+            CompletableFuture<?> waiting = CompletableFuture.runAsync(store::warning);
+
+            Awaitility.await()
+                    .untilAsserted(() -> assertThat(store.bottleneck()).startsWith("The connection pool orders "));
+            only.close();
+            waiting.join();
+            assertThat(store.bottleneck()).isNull();
         }
     }
 

@@ -66,6 +66,28 @@ class ThreadedLeaseStoreTests {
     }
 
     @Test
+    void aReleaseAndTheNextAcquisitionShareACall() throws InterruptedException {
+        ThreadedLeaseStore store = threaded(new OneAtATime() {
+            @Override
+            public AcquireAnswer.Granted reacquire(Ticket released, LeaseRequest request) {
+                return new AcquireAnswer.Granted(2, request.sentAt(), false);
+            }
+        });
+        LeaseRequest request = request("1");
+        store.acquire(request, answer -> {});
+        Arrival first = arrivals.take();
+
+        store.release(request.resource(), request.ticket(), answers::add);
+        store.acquire(request, answers::add);
+        first.succeed();
+
+        assertThat(answers.take()).isInstanceOf(ReleaseAnswer.Released.class);
+        assertThat(answers.take()).isEqualTo(new AcquireAnswer.Granted(2, request.sentAt(), false));
+        store.close();
+        assertThat(arrivals).isEmpty();
+    }
+
+    @Test
     void overloadRefusesNewLocksAndKeepsHeldOnes() throws InterruptedException {
         ThreadedLeaseStore store = threaded(new OneAtATime());
         IntStream.range(0, 20).forEach(key -> store.renew(request("held" + key), answer -> {}));
