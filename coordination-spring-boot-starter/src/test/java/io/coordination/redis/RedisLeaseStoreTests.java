@@ -20,6 +20,7 @@ import io.coordination.lock.Ticket;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.stomp.FreePort;
+import io.coordination.test.network.Wire;
 import io.coordination.time.Moment;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -86,16 +87,24 @@ class RedisLeaseStoreTests {
     }
 
     @Test
-    void replicasAreAwaitedAfterAScriptThatRedisDidNotKnow() {
-        try (RedisConnection redis = connections.getConnection()) {
-            redis.serverCommands().setConfig("slowlog-log-slower-than", "0");
-            assertThatException().isThrownBy(() -> new RedisLeaseStore(connections, "test", 1).acquire(request(1)));
-        }
-        try (Jedis redis = new Jedis("localhost", port, 60_000)) {
-            assertThat(redis.slowlogGet(128))
-                    .as("newest first")
-                    .map(entry -> entry.getArgs().get(0))
-                    .containsSubsequence("WAIT", "EVAL");
+    void aSilentReplicaIsNoticedAlsoIfRedisHasToLoadTheScript() throws IOException {
+        try (Wire wire = new Wire(0, port);
+                Jedis admin = new Jedis("localhost", port, 60_000)) {
+            RedisServer replica = RedisServer.newRedisServer()
+                    .port(FreePort.find())
+                    .slaveOf("localhost", wire.port())
+                    .build();
+            replica.start();
+            try {
+                Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> admin.waitReplicas(1, 100) == 1);
+                wire.silence(true, true);
+
+                assertThatException()
+                        .isThrownBy(() -> new RedisLeaseStore(connections, "test", 1).acquire(request(1)))
+                        .withMessageContaining("Only 0 of 1 replicas");
+            } finally {
+                replica.stop();
+            }
         }
     }
 
