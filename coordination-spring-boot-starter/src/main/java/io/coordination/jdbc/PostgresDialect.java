@@ -65,6 +65,27 @@ record PostgresDialect() implements Dialect {
 
     @Override
     public List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims) {
+        List<LeaseRow> taken = claims.size() == 1 ? takeIfUnwanted(jdbc, rules, claims.get(0)) : List.of();
+        return taken.isEmpty() ? takeAll(jdbc, rules, claims) : taken;
+    }
+
+    /** The usual case of a lone caller: the lock is free, and no other ticket waits. PostgreSQL sets this statement up much faster. */
+    private List<LeaseRow> takeIfUnwanted(JdbcOperations jdbc, TakeRules rules, Claim claim) {
+        String upsert = "insert into " + rules.table() + " as held " + rules.columns() + " select "
+                + rules.row("?, ?, ?, ?, ?, ?", now(), "?")
+                + " where " + LOCK_TIMEOUT
+                + " is not null on conflict (id) do update set owner = excluded.owner, ticket = excluded.ticket, thread = excluded.thread,"
+                + " lease_until = excluded.lease_until, token_base = greatest(held.token_base + 1, excluded.token_base), next_owner = '', next_ticket = 0"
+                + " where held.owner = '' and held.lease_until <= excluded.token_base and held.next_owner in ('', excluded.owner)"
+                + " returning token_base, others_wait";
+        return jdbc.query(
+                upsert,
+                (row, number) -> new LeaseRow(
+                        claim.id(), claim.owner(), claim.thread(), row.getLong(1), claim.lease(), "", row.getInt(2)),
+                claim.values());
+    }
+
+    private List<LeaseRow> takeAll(JdbcOperations jdbc, TakeRules rules, List<Claim> claims) {
         Sql upsert = new Sql(
                 "insert into " + rules.table() + " as held " + rules.columns() + " select "
                         + rules.row("id, lock_name, lock_key, owner, ticket, thread", now(), "lease")
