@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What becomes of a lock with waiters when its holder, or the next ticket, is released. The rules are those of {@code release.lua}.
+ * The new state of a lock with waiters after its holder's ticket, or the next ticket, is released. The rules are those of {@code release.lua}.
  *
  * @param before the row as it was read; it is changed only if it still is so
  * @param isByHolder whether the released ticket holds the lease

@@ -22,7 +22,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.UnifiedJedis;
 
-/** What Spring Data Redis cannot do with Jedis. With other clients it does nothing. */
+/** Calls Jedis directly where Spring Data Redis has no method. With other clients it does nothing. */
 final class JedisAccess {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
@@ -96,7 +96,7 @@ final class JedisAccess {
                     }
                 }
             } catch (RuntimeException failure) {
-                log.debug("A pipeline has failed. What it has not answered is sent alone.", failure);
+                log.debug("A pipeline has failed. Its unanswered scripts are sent one by one.", failure);
             }
             Map<Invocation, List<?>> answers = new HashMap<>();
             responses.forEach((invocation, response) -> {

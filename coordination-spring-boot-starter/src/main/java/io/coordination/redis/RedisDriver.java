@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
-/** What the stores need of a Redis client. Safe for any thread. Failures are those of Spring Data Redis. */
+/** Runs the scripts and subscriptions of the stores on a Redis client. Safe for any thread. Failures are those of Spring Data Redis. */
 interface RedisDriver extends AutoCloseable {
 
     /** How long Redis may take to answer. */

@@ -48,7 +48,7 @@ final class TemplateDriver implements RedisDriver {
         return false;
     }
 
-    /** What a pipeline has not answered is sent alone, which loads the script and follows a slot that has moved. */
+    /** Sends an invocation alone if its pipeline has failed. That loads the script, and follows a slot that has moved. */
     @Override
     public List<CompletableFuture<List<?>>> run(Script script, List<Invocation> invocations) {
         Map<Invocation, List<?>> pipelined = invocations.size() > 1 && isCluster()
