@@ -141,6 +141,7 @@ class ArchitectureTests {
             io.coordination.lock.LockStatus
             io.coordination.lock.LockedBody
             io.coordination.lock.LockedRun
+            io.coordination.lock.LockedWorkListener
             io.coordination.lock.OnLost
             io.coordination.lock.PolledLeaseStore
             io.coordination.lock.ReleaseAnswer

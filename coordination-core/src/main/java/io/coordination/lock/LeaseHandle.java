@@ -44,6 +44,7 @@ final class LeaseHandle implements Lease {
             TimeSource time,
             Function<Resource, Stripe> stripes,
             ThreadFrames frames,
+            WorkListeners workListeners,
             UnaryOperator<Runnable> callbacks) {}
 
     LeaseHandle(Grant grant, Manager manager) {
@@ -127,6 +128,7 @@ final class LeaseHandle implements Lease {
     @Override
     public LeaseFrame enter() {
         ensureHeld();
+        manager.workListeners.beforeWork(this);
         return manager.frames.push(this);
     }
 

@@ -25,6 +25,7 @@ public final class LockManagerBuilder {
     private @Nullable ProcessId process;
     private @Nullable LeaseStore givenStore;
     final List<LockObserver> observers = new ArrayList<>();
+    final List<LockedWorkListener> workListeners = new ArrayList<>();
     TimeSource timeSource = new SystemTimeSource();
     Executor executor = Callbacks.defaultExecutor();
     UnaryOperator<Runnable> decorator = UnaryOperator.identity();
@@ -108,6 +109,12 @@ public final class LockManagerBuilder {
     /** Adds one observer; may be called several times. */
     public LockManagerBuilder observer(LockObserver value) {
         observers.add(Objects.requireNonNull(value, "observer"));
+        return this;
+    }
+
+    /** Adds one listener that prepares a thread for its work under a lease; may be called several times. */
+    public LockManagerBuilder workListener(LockedWorkListener value) {
+        workListeners.add(Objects.requireNonNull(value, "workListener"));
         return this;
     }
 

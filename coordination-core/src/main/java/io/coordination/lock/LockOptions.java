@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param renew whether the lease renews itself; if not, it ends after {@code lease}; default true
  * @param minimumHold for how long others are kept out at least, though the holder is done before; for work that is started at the same time by clocks that
  *     differ; default zero
+ * @param permits how many callers may hold the resource at once, on all instances together; from 1 to {@value #MAXIMUM_PERMITS}, default 1
  */
 public record LockOptions(
         Duration lease,
@@ -25,10 +26,14 @@ public record LockOptions(
         Duration maximumHold,
         OnLost onLost,
         boolean renew,
-        Duration minimumHold) {
+        Duration minimumHold,
+        int permits) {
 
     /** The longest duration that any option takes. */
     public static final Duration LONGEST = Duration.ofDays(365);
+
+    /** The largest number of permits. */
+    public static final int MAXIMUM_PERMITS = 1_000;
 
     private static final Duration SHORTEST_LEASE = Duration.ofMillis(1);
 
@@ -64,6 +69,23 @@ public record LockOptions(
         if (maxRetries < 0) {
             throw new IllegalArgumentException("maxRetries is not negative, but was " + maxRetries + ".");
         }
+        if (permits < 1 || permits > MAXIMUM_PERMITS) {
+            throw new IllegalArgumentException(
+                    "permits must be from 1 to " + MAXIMUM_PERMITS + ", but was " + permits + ".");
+        }
+    }
+
+    /** Creates options with one permit. */
+    public LockOptions(
+            Duration lease,
+            @Nullable Duration waitAtMost,
+            Duration retryInterval,
+            int maxRetries,
+            Duration maximumHold,
+            OnLost onLost,
+            boolean renew,
+            Duration minimumHold) {
+        this(lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold, 1);
     }
 
     /** {@return the defaults: lease 30 s, renewed; wait 30 s; hold at most 10 minutes; report a loss} */
@@ -72,35 +94,47 @@ public record LockOptions(
     }
 
     public LockOptions withLease(Duration value) {
-        return new LockOptions(value, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold);
+        return new LockOptions(
+                value, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold, permits);
     }
 
     public LockOptions withWaitAtMost(@Nullable Duration value) {
-        return new LockOptions(lease, value, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold);
+        return new LockOptions(
+                lease, value, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold, permits);
     }
 
     public LockOptions withRetryInterval(Duration value) {
-        return new LockOptions(lease, waitAtMost, value, maxRetries, maximumHold, onLost, renew, minimumHold);
+        return new LockOptions(lease, waitAtMost, value, maxRetries, maximumHold, onLost, renew, minimumHold, permits);
     }
 
     public LockOptions withMaxRetries(int value) {
-        return new LockOptions(lease, waitAtMost, retryInterval, value, maximumHold, onLost, renew, minimumHold);
+        return new LockOptions(
+                lease, waitAtMost, retryInterval, value, maximumHold, onLost, renew, minimumHold, permits);
     }
 
     public LockOptions withMaximumHold(Duration value) {
-        return new LockOptions(lease, waitAtMost, retryInterval, maxRetries, value, onLost, renew, minimumHold);
+        return new LockOptions(
+                lease, waitAtMost, retryInterval, maxRetries, value, onLost, renew, minimumHold, permits);
     }
 
     public LockOptions withOnLost(OnLost value) {
-        return new LockOptions(lease, waitAtMost, retryInterval, maxRetries, maximumHold, value, renew, minimumHold);
+        return new LockOptions(
+                lease, waitAtMost, retryInterval, maxRetries, maximumHold, value, renew, minimumHold, permits);
     }
 
     public LockOptions withRenew(boolean value) {
-        return new LockOptions(lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, value, minimumHold);
+        return new LockOptions(
+                lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, value, minimumHold, permits);
     }
 
     public LockOptions withMinimumHold(Duration value) {
-        return new LockOptions(lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, value);
+        return new LockOptions(
+                lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, value, permits);
+    }
+
+    public LockOptions withPermits(int value) {
+        return new LockOptions(
+                lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold, value);
     }
 
     /** The longest time for which a lease is held, if its holder goes on. */

@@ -63,7 +63,8 @@ final class StripedLockManager implements DistributedLockManager {
         this.ownScheduler = from.scheduler != null ? null : scheduler;
         this.census = new Census(from.maximumWaiting, from.maximumResources);
         this.runner = new EffectRunner(store, from.observers, census, this::stripe, time);
-        this.forHandles = new LeaseHandle.Manager(time, this::stripe, frames, this::callback);
+        this.forHandles = new LeaseHandle.Manager(
+                time, this::stripe, frames, new WorkListeners(from.workListeners, time), this::callback);
         this.alarm = new Alarm(scheduler, this::tick);
         FastPath fastPath = store instanceof LocalLeaseStore local ? local.fastPath(time) : null;
         Arrays.setAll(stripes, i -> new Stripe(time, tickets, fastPath, runner::run, alarm, census));
@@ -79,7 +80,7 @@ final class StripedLockManager implements DistributedLockManager {
             return entered;
         }
         Waiter waiter = begin(resource, options);
-        return lease(waiter, await(waiter));
+        return readyForWork(lease(waiter, await(waiter)));
     }
 
     @Override
@@ -92,7 +93,17 @@ final class StripedLockManager implements DistributedLockManager {
         Outcome outcome = await(waiter);
         return outcome instanceof Refusal refusal && refusal.reason() == LockNotAcquiredException.Reason.BUSY
                 ? Optional.empty()
-                : Optional.of(lease(waiter, outcome));
+                : Optional.of(readyForWork(lease(waiter, outcome)));
+    }
+
+    private Lease readyForWork(LeaseHandle lease) {
+        try {
+            forHandles.workListeners().beforeWork(lease);
+            return lease;
+        } catch (RuntimeException | Error failed) {
+            lease.closeAndWait();
+            throw failed;
+        }
     }
 
     @Override
@@ -309,7 +320,7 @@ final class StripedLockManager implements DistributedLockManager {
         }
     }
 
-    private Lease lease(Waiter waiter, Outcome outcome) {
+    private LeaseHandle lease(Waiter waiter, Outcome outcome) {
         if (outcome instanceof Refusal refusal) {
             Duration waited = Duration.ofNanos(Math.max(0, time.nanos() - waiter.since.nanos()));
             throw new LockNotAcquiredException(waiter.resource, refusal, waited);

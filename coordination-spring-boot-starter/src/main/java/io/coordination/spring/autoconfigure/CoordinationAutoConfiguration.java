@@ -5,6 +5,7 @@ import io.coordination.lock.LeaseStore;
 import io.coordination.lock.LocalLeaseStore;
 import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.LockObserver;
+import io.coordination.lock.LockedWorkListener;
 import io.coordination.lock.WakeUps;
 import io.coordination.peer.PeerLeaseStore;
 import io.coordination.spring.actuate.CoordinationNode;
@@ -95,6 +96,7 @@ public final class CoordinationAutoConfiguration {
             ObjectProvider<LeaseStore> stores,
             ObjectProvider<WakeUps> wakeUps,
             ObjectProvider<LockObserver> observers,
+            ObjectProvider<LockedWorkListener> workListeners,
             ObjectProvider<TaskDecorator> decorators,
             Environment environment) {
         if (!node.store().equals("local")) {
@@ -119,6 +121,7 @@ public final class CoordinationAutoConfiguration {
         }
         wakeUps.ifUnique(builder::wakeUps);
         observers.orderedStream().forEach(builder::observer);
+        workListeners.orderedStream().forEach(builder::workListener);
         return builder.build();
     }
 

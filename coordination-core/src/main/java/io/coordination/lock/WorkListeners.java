@@ -1,0 +1,40 @@
+package io.coordination.lock;
+
+import io.coordination.time.TimeSource;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Calls the {@link LockedWorkListener}s of a manager, unless they have run on the calling thread since a lease was granted. */
+final class WorkListeners {
+
+    private final List<LockedWorkListener> listeners;
+    private final TimeSource time;
+    private final ThreadLocal<LastCall> lastCall = ThreadLocal.withInitial(LastCall::new);
+
+    private static final class LastCall {
+        long began = Long.MIN_VALUE;
+
+        /** Tells a repeated call from a new grant if the clock has not moved. */
+        @Nullable
+        FencingToken token;
+    }
+
+    WorkListeners(List<LockedWorkListener> listeners, TimeSource time) {
+        this.listeners = List.copyOf(listeners);
+        this.time = time;
+    }
+
+    void beforeWork(LeaseHandle lease) {
+        if (listeners.isEmpty()) {
+            return;
+        }
+        LastCall last = lastCall.get();
+        long grantedAt = lease.grant().grantedAt.nanos();
+        if (last.began < grantedAt || (last.began == grantedAt && !lease.token().equals(last.token))) {
+            long began = time.nanos();
+            listeners.forEach(listener -> listener.beforeWork(lease));
+            last.began = began;
+            last.token = lease.token();
+        }
+    }
+}
