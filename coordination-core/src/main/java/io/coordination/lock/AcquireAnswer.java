@@ -45,6 +45,12 @@ public sealed interface AcquireAnswer {
         }
     }
 
+    /** The answer to a {@linkplain LeaseRequest#permit() search}: the ticket has the lease of this permit. */
+    record PermitGranted(Permit permit, Granted lease) implements AcquireAnswer {}
+
+    /** The answer to a {@linkplain LeaseRequest#permit() search}: all permits are held, or reserved for waiters. Nothing was stored. */
+    record NoFreePermit() implements AcquireAnswer {}
+
     /** The store did not answer: it may have granted the lease, or may do so later. */
     record Unknown(Throwable cause) implements AcquireAnswer {}
 

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Duplicates and order: every call is safe to repeat; a repeated attempt of the acquisition that holds the lease renews it
  * and answers with the same base. A release of a ticket is final: attempts that carry this ticket and come later are refused,
  * or granted and released by the answer's receiver. Nothing done for one ticket touches the lease of another: a stale holder
- * can neither renew nor release its successor's lease.
+ * can neither renew nor release its successor's lease. One ticket may ask for several {@linkplain Permit permits}, and a call
+ * concerns only the resource that it names.
  *
  * <p>Time: the store measures a lease by its own clock, and for at least as long as the asker counts. Lengths travel, never
  * instants. Token: a grant issues its base in the same atomic step, {@code max(last base + 1, clock of the issuer in
@@ -35,6 +36,11 @@ public interface LeaseStore {
 
     /** Ends the acquisition of this ticket, whether it holds the lease or waits for it. */
     void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply);
+
+    /** Returns false if the store knows, without asking anyone, that a resource is held or waited for. It guides the choice of a permit, and may be wrong. */
+    default boolean seemsFree(Resource resource) {
+        return true;
+    }
 
     /** {@return the longest lease that it grants at a time} The manager shortens a longer one to this. */
     default Duration longestLease() {

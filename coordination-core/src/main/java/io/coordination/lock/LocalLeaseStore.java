@@ -1,5 +1,7 @@
 package io.coordination.lock;
 
+import java.util.Optional;
+import java.util.function.Function;
 import io.coordination.time.HybridClock;
 import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
@@ -43,18 +45,44 @@ public final class LocalLeaseStore implements LeaseStore, WakeUps {
     public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
         // The wall clock only seeds the token, and the request has just read it
         Moment now = new Moment(time.nanos(), request.sentAt().micros());
-        AcquireAnswer answer = null;
-        while (answer == null) {
-            LocalRecord record = records.get(request.resource());
-            if (record == null) {
-                forgetSomeIfGrown(now);
-                record = records.computeIfAbsent(request.resource(), resource -> new LocalRecord());
-            }
-            synchronized (record) {
-                answer = record.forgotten ? null : record.acquire(request, now, bases);
+        Permit first = request.permit();
+        reply.accept(first == null ? take(request, now) : search(request, first, now));
+    }
+
+    private AcquireAnswer take(LeaseRequest request, Moment now) {
+        return withRecord(request.resource(), now, record -> record.acquire(request, now, bases));
+    }
+
+    private AcquireAnswer search(LeaseRequest request, Permit first, Moment now) {
+        for (int steps = 0; steps < first.limit(); steps++) {
+            Permit permit = first.plus(steps);
+            LeaseRequest single = request.only(permit);
+            Optional<AcquireAnswer> answer = withRecord(
+                    single.resource(),
+                    now,
+                    record -> record.isAvailableTo(single.ticket(), now)
+                            ? Optional.of(record.acquire(single, now, bases))
+                            : Optional.empty());
+            if (answer.orElse(null) instanceof AcquireAnswer.Granted granted) {
+                return new AcquireAnswer.PermitGranted(permit, granted);
             }
         }
-        reply.accept(answer);
+        return new AcquireAnswer.NoFreePermit();
+    }
+
+    private <T> T withRecord(Resource resource, Moment now, Function<LocalRecord, T> step) {
+        while (true) {
+            LocalRecord record = records.get(resource);
+            if (record == null) {
+                forgetSomeIfGrown(now);
+                record = records.computeIfAbsent(resource, absent -> new LocalRecord());
+            }
+            synchronized (record) {
+                if (!record.forgotten) {
+                    return step.apply(record);
+                }
+            }
+        }
     }
 
     @Override

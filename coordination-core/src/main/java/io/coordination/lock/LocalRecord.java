@@ -48,6 +48,12 @@ final class LocalRecord {
         return new AcquireAnswer.Busy(remaining, isFree() || holder == null ? null : holder.toString());
     }
 
+    /** Whether {@link #acquire} would grant the lease. */
+    boolean isAvailableTo(Ticket ticket, Moment now) {
+        expire(now);
+        return owns(ticket) || (isFree() && isNext(ticket, now));
+    }
+
     /** See {@link FastPath#tryAcquire}. */
     long tryAcquire(Waiter waiter, Moment now, HybridClock bases) {
         if (forgotten || !isFree() || !queue.isEmpty()) {

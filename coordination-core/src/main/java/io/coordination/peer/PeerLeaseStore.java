@@ -107,6 +107,12 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
         }
     }
 
+    /** By the vote of this process, which hears of every request. */
+    @Override
+    public boolean seemsFree(Resource resource) {
+        return locked(() -> node.seemsFree(resource, time.now()));
+    }
+
     @Override
     public Duration longestLease() {
         return group.longestGrant();

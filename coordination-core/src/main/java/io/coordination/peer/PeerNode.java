@@ -84,6 +84,11 @@ final class PeerNode {
         requester.release(resource, ticket, next, reply, watch(clocks));
     }
 
+    boolean seemsFree(Resource resource, Moment clocks) {
+        VoterRecord record = voter == null ? null : voter.record(resource);
+        return record == null || record.isUnused(clocks.nanos() + missed);
+    }
+
     // ---- from the others
 
     void receive(Envelope envelope, Moment clocks) {

@@ -137,6 +137,11 @@ final class VoterRecord {
         return lease == null && queue.isEmpty() && reservedFor == null;
     }
 
+    /** As {@link #isIdle}, but changes nothing. */
+    boolean isUnused(long nanos) {
+        return (lease == null || lease.until() <= nanos) && queue.isEmpty() && reservedFor == null;
+    }
+
     long floor() {
         return floor;
     }

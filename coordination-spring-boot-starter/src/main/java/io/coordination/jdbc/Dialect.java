@@ -95,6 +95,15 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Other
     /** Applies {@link TakeRules} to the rows of all claims in one statement, in their order. Returns the rows afterwards, in any order. */
     List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims);
 
+    /**
+     * Finds the first available permit for each search in one statement, and takes it if no ticket waits for it. Returns one result for each search
+     * that has found a permit; null if this database cannot do that.
+     */
+    default @Nullable List<PermitSearch.Found> searchPermits(
+            JdbcOperations jdbc, TakeRules rules, List<PermitSearch.Start> searches) {
+        return null;
+    }
+
     /** The condition that a column has one of several texts. */
     default Sql in(String column, List<String> texts) {
         // Filled up to a power of two, so that there are few different statements to prepare

@@ -14,7 +14,6 @@ import io.coordination.lock.Ticket;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -164,22 +163,12 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
      * @throws SQLException if the database does not answer
      */
     public List<Resource> free(List<Resource> awaited) throws SQLException {
-        List<Resource> free = new ArrayList<>();
-        for (int from = 0; from < awaited.size(); from += LeaseBatches.MAXIMUM_SIZE) {
-            List<Resource> some = awaited.subList(from, Math.min(awaited.size(), from + LeaseBatches.MAXIMUM_SIZE));
-            free.addAll(unwrapped(() -> database.run(jdbc -> free(jdbc, some))));
+        if (awaited.isEmpty()) {
+            return List.of();
         }
-        return free;
-    }
-
-    private List<Resource> free(JdbcTemplate jdbc, List<Resource> awaited) {
-        LockRows rows = protocol(jdbc).rows();
-        Map<String, LeaseRow> found =
-                rows.read(jdbc, awaited.stream().map(rows::id).toList());
-        found.values().removeIf(row -> !row.isHeld());
-        return awaited.stream()
-                .filter(resource -> !found.containsKey(rows.id(resource)))
-                .toList();
+        Map<Resource, LeaseRow> rows = unwrapped(() -> database.run(jdbc -> protocol(jdbc).rows().readLocks(jdbc, awaited)));
+        rows.values().removeIf(row -> !row.isHeld());
+        return awaited.stream().filter(resource -> !rows.containsKey(resource)).toList();
     }
 
     /**
@@ -206,7 +195,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     }
 
     private List<AcquireAnswer> acquireAll(List<LeaseRequest> requests) {
-        return waking((jdbc, texts) -> protocol(jdbc).acquire(jdbc, requests, texts));
+        return waking((jdbc, texts) -> new PermitSearch(protocol(jdbc), jdbc, texts).acquire(requests));
     }
 
     private List<RenewAnswer> renewAll(List<LeaseRequest> requests) {

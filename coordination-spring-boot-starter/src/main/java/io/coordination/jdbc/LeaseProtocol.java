@@ -126,7 +126,7 @@ final class LeaseProtocol {
             rows.markQueuesChanged(jdbc, withdrawn.stream().map(Waiter::lock).toList());
         }
         List<String> tickets =
-                releases.stream().map(release -> release.ticket().toString()).toList();
+                byId.values().stream().map(release -> release.ticket().toString()).toList();
         boolean isDone = rows.releaseUnwanted(jdbc, List.copyOf(byId.keySet()), tickets) == releases.size();
         for (int attempt = 0; !isDone; attempt++) {
             if (attempt == HAND_OVER_ATTEMPTS) {
@@ -186,6 +186,10 @@ final class LeaseProtocol {
             waiters.clear(jdbc, locks);
             rows.forgetUnlistedWaiters(jdbc, locks);
         }
+    }
+
+    AcquireAnswer.Granted grantedWithoutWaiters(LeaseRequest request, long tokenBase) {
+        return new AcquireAnswer.Granted(tokenBase, request.sentAt(), !wakesAll);
     }
 
     private AcquireAnswer.Granted granted(LeaseRequest request, LeaseRow row) {

@@ -62,6 +62,11 @@ record LeaseRow(String id, String owner, String thread, long tokenBase, long rem
         return !next.isEmpty() || othersWait != 0;
     }
 
+    /** Whether a ticket that waits in no queue would be granted the lease. */
+    boolean isAvailableTo(String ticket) {
+        return owner.equals(ticket) || remaining + (hasWaiters() ? RESERVATION : 0) <= 0;
+    }
+
     AcquireAnswer.Busy busy() {
         // A free lock is reserved for the next ticket
         long micros = isHeld() ? remaining : remaining + RESERVATION;

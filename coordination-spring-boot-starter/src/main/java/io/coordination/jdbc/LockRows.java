@@ -1,5 +1,11 @@
 package io.coordination.jdbc;
 
+import io.coordination.lock.LeaseBatches;
+import io.coordination.lock.Permit;
+import java.util.HashMap;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import io.coordination.jdbc.Dialect.Commit;
 import io.coordination.lock.LeaseRequest;
 import io.coordination.lock.Resource;
@@ -59,6 +65,17 @@ final class LockRows {
                 claims.stream().sorted(Comparator.comparing(Claim::id)).toList()));
     }
 
+    /** As {@link Dialect#searchPermits}. */
+    @Nullable List<PermitSearch.Found> searchPermits(JdbcOperations jdbc, List<LeaseRequest> searches) {
+        return dialect.searchPermits(jdbc, rules, searches.stream().map(this::start).toList());
+    }
+
+    private PermitSearch.Start start(LeaseRequest search) {
+        Permit first = Objects.requireNonNull(search.permit());
+        return new PermitSearch.Start(
+                first, claim(search.only(first.withNumber(0))), format.beginningOfId(first.lock().name()));
+    }
+
     /** Passes a lease on to another ticket of its process. Returns whether the released ticket held it, and no other waited. */
     boolean retake(JdbcOperations jdbc, Ticket released, Claim claim) {
         Sql update = new Sql(
@@ -74,7 +91,7 @@ final class LockRows {
         return dialect.update(jdbc, update, Commit.DURABLE) == 1;
     }
 
-    /** Extends the leases that these claims still hold. A ticket belongs to one lock, so ids and tickets need not be paired. */
+    /** Extends the leases that these claims still hold. */
     void renew(JdbcOperations jdbc, List<Claim> claims) {
         Map<String, Long> leases = claims.stream().collect(Collectors.toMap(Claim::owner, Claim::lease, Math::max));
         long usual = leases.values().iterator().next();
@@ -105,7 +122,9 @@ final class LockRows {
     }
 
     private Sql heldBy(List<String> ids, List<String> tickets) {
-        return new Sql(" where ").add(dialect.in("id", ids)).add(" and ").add(dialect.in("owner", tickets));
+        // Paired, because one ticket may hold one permit of a lock and wait for another
+        List<String> pairs = IntStream.range(0, ids.size()).mapToObj(i -> ids.get(i) + tickets.get(i)).toList();
+        return new Sql(" where ").add(dialect.in("id", ids)).add(" and ").add(dialect.in("concat(id, owner)", pairs));
     }
 
     /** Returns how many of the rows were still as they had been read. Only its holder ever shortens a lease. */
@@ -161,6 +180,17 @@ final class LockRows {
     void forgetUnlistedWaiters(JdbcOperations jdbc, List<String> ids) {
         Sql update = new Sql(update() + "others_wait = 0 where others_wait = " + LeaseRow.UNLISTED + " and ");
         dialect.update(jdbc, update.add(dialect.in("id", ids)), Commit.MAY_BE_LOST);
+    }
+
+    /** Returns the rows of those locks that have one. One statement for each thousand. */
+    Map<Resource, LeaseRow> readLocks(JdbcOperations jdbc, List<Resource> locks) {
+        Map<Resource, LeaseRow> found = new HashMap<>();
+        for (int from = 0; from < locks.size(); from += LeaseBatches.MAXIMUM_SIZE) {
+            Map<String, Resource> byId = locks.subList(from, Math.min(locks.size(), from + LeaseBatches.MAXIMUM_SIZE)).stream()
+                    .collect(Collectors.toMap(this::id, Function.identity(), (one, same) -> one));
+            read(jdbc, List.copyOf(byId.keySet())).forEach((id, row) -> found.put(byId.get(id), row));
+        }
+        return found;
     }
 
     Map<String, LeaseRow> read(JdbcOperations jdbc, List<String> ids) {

@@ -1,5 +1,8 @@
 package io.coordination.jdbc;
 
+import io.coordination.lock.Permit;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import io.coordination.jdbc.Dialect.Commit;
 import java.sql.PreparedStatement;
 import java.util.List;
@@ -31,6 +34,30 @@ record PostgresDialect() implements Dialect {
 
     /** A later durable commit writes this one too. */
     private static final String ASYNCHRONOUS_COMMIT = ", set_config('synchronous_commit', 'off', true)";
+
+    private static final String SEARCH = """
+            with chosen as (
+              select asked.*, found.* from unnest(cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as text[]),
+                  cast(? as bigint[]), cast(? as text[]), cast(? as bigint[]), cast(? as integer[]), cast(? as integer[]))
+                with ordinality as asked(id_beginning, key_bytes, lock_name, lock_key, owner, ticket, thread, lease, first_number, permits, search)
+              cross join lateral (
+                select permit.*, coalesce(held.needs_rules, false) as needs_rules from (
+                  select number, suffix, encode(sha256(decode(id_beginning, 'hex')
+                    || convert_to((length(key_bytes) / 2 + length(suffix)) || ':', 'UTF8') || decode(key_bytes, 'hex') || convert_to(suffix, 'UTF8')), 'hex') as id
+                  from (select mod(generate_series(first_number, first_number + permits - 1), permits) as number) as numbers,
+                    lateral (select case number when 0 then '' else '%5$s' || number end as suffix) as suffixes) as permit
+                left join lateral (
+                  select owner = asked.owner or next_ticket <> 0 or others_wait <> 0 as needs_rules,
+                    owner = asked.owner or lease_until + case when next_ticket <> 0 or others_wait <> 0 then %6$d else 0 end <= %4$s as is_available
+                  from %1$s where id = permit.id limit 1) as held on true
+                where held.is_available is not false limit 1) as found),
+            taken as (
+              insert into %1$s as held %2$s select distinct on (id) %3$s from chosen where not needs_rules and (select %7$s) is not null order by id
+              on conflict (id) do update set owner = excluded.owner, ticket = excluded.ticket, thread = excluded.thread,
+                lease_until = excluded.lease_until, token_base = greatest(held.token_base + 1, excluded.token_base)
+              where held.lease_until <= excluded.token_base and held.next_ticket = 0 and held.others_wait = 0
+              returning id, owner, token_base)
+            select search, number, coalesce(token_base, 0), needs_rules from chosen left join taken using (id, owner)""";
 
     /** The default of MariaDB. PostgreSQL would wait without end. */
     private static final int LOCK_WAIT_SECONDS = 50;
@@ -103,8 +130,39 @@ record PostgresDialect() implements Dialect {
         return jdbc.query(upsert.text(), LeaseRow::read, upsert.values());
     }
 
-    private static String[] texts(List<Claim> claims, Function<Claim, String> text) {
-        return claims.stream().map(text).toArray(String[]::new);
+    /** The statement computes the ids of the permits as {@link TableFormat} does, and only until it has found one. */
+    @Override
+    public List<PermitSearch.Found> searchPermits(
+            JdbcOperations jdbc, TakeRules rules, List<PermitSearch.Start> searches) {
+        List<Claim> claims = searches.stream().map(PermitSearch.Start::claim).toList();
+        HexFormat hex = HexFormat.of();
+        Sql search = new Sql(
+                SEARCH.formatted(
+                        rules.table(),
+                        rules.columns(),
+                        rules.row("id, lock_name, lock_key || suffix, owner, ticket, thread", now(), "lease"),
+                        now(),
+                        Permit.SEPARATOR,
+                        LeaseRow.RESERVATION,
+                        LOCK_TIMEOUT),
+                texts(searches, start -> hex.formatHex(start.beginningOfId())),
+                texts(searches, start -> hex.formatHex(start.first().lock().key().getBytes(StandardCharsets.UTF_8))),
+                texts(claims, Claim::name),
+                texts(claims, Claim::key),
+                texts(claims, Claim::owner),
+                claims.stream().mapToLong(Claim::ticket).toArray(),
+                texts(claims, Claim::thread),
+                claims.stream().mapToLong(Claim::lease).toArray(),
+                searches.stream().mapToInt(start -> start.first().number()).toArray(),
+                searches.stream().mapToInt(start -> start.first().limit()).toArray());
+        return query(
+                jdbc,
+                search,
+                (row, index) -> new PermitSearch.Found(row.getInt(1) - 1, row.getInt(2), row.getLong(3), row.getBoolean(4)));
+    }
+
+    private static <T> String[] texts(List<T> items, Function<T, String> text) {
+        return items.stream().map(text).toArray(String[]::new);
     }
 
     @Override

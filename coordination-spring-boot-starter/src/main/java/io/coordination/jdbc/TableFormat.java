@@ -1,5 +1,6 @@
 package io.coordination.jdbc;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -71,12 +72,22 @@ record TableFormat(Dialect dialect, String application, Charset charset) {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("Every Java platform has SHA-256.", e);
         }
+        return HexFormat.of().formatHex(digest.digest(encode(texts)));
+    }
+
+    /** The bytes with which the input of the digest begins, for all ids with this first text. */
+    byte[] beginningOfId(String first) {
+        return encode(afterApplication(application, List.of(first)));
+    }
+
+    private static byte[] encode(List<String> texts) {
+        ByteArrayOutputStream encoded = new ByteArrayOutputStream(64);
         for (String text : texts) {
             byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-            digest.update((bytes.length + ":").getBytes(StandardCharsets.US_ASCII));
-            digest.update(bytes);
+            encoded.writeBytes((bytes.length + ":").getBytes(StandardCharsets.US_ASCII));
+            encoded.writeBytes(bytes);
         }
-        return HexFormat.of().formatHex(digest.digest());
+        return encoded.toByteArray();
     }
 
     /** Replaces the characters that the columns for people cannot hold by question marks. */

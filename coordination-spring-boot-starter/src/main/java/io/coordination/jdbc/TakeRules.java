@@ -1,7 +1,7 @@
 package io.coordination.jdbc;
 
 /**
- * The parts of the statement that takes leases. The rules are the same in every database, and in {@code acquire.lua}:
+ * The parts of the statement that takes leases. The rules are the same in every database, and in {@code take.lua}:
  *
  * <ul>
  *   <li>The holder extends its lease, and keeps its token.

@@ -1,17 +1,15 @@
 package io.coordination.redis;
 
+import io.coordination.lock.Permit;
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.LeaseBatches;
 import io.coordination.lock.LeaseRelease;
 import io.coordination.lock.LeaseRequest;
-import io.coordination.lock.LockStatus;
 import io.coordination.lock.ReleaseAnswer;
 import io.coordination.lock.RenewAnswer;
 import io.coordination.lock.Resource;
 import io.coordination.lock.Ticket;
 import io.coordination.redis.RedisDriver.Invocation;
-import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +25,8 @@ final class LeaseScripts implements LeaseBatches {
     /** Redis answers no other client during a script. So many locks take it about two milliseconds. */
     private static final int LOCKS_IN_A_SCRIPT = 250;
 
-    private static final Script ACQUIRE = Script.read("batch", "acquire");
+    private static final Script ACQUIRE = Script.read("batch", "take", "acquire");
+    private static final Script SEARCH = Script.read("batch", "take", "permit");
     private static final Script RENEW = Script.read("batch", "renew");
     private static final Script RELEASE = Script.read("batch", "release");
     private static final Script FREE = Script.read("batch", "free");
@@ -61,32 +60,54 @@ final class LeaseScripts implements LeaseBatches {
 
     @Override
     public List<CompletableFuture<AcquireAnswer>> acquire(List<LeaseRequest> requests) {
-        List<Invocation> invocations = invocations(
-                requests,
-                LeaseRequest::resource,
-                request -> List.of(request.ticket().toString(), request.holder().thread(), micros(request.lease())));
-        if (replicated == null) {
-            return answers(
-                    requests, invocations, run(connections.calls(), ACQUIRE, invocations), LeaseScripts::acquired);
+        if (requests.stream().allMatch(request -> request.permit() == null)) {
+            return take(ACQUIRE, requests, Claims::plain);
         }
-        RedisDriver.Replicated result = replicated.runAndAwaitReplicas(ACQUIRE, invocations, replicas);
+        if (!connections.calls().isCluster()) {
+            return take(SEARCH, requests, Claims::search);
+        }
+        List<CompletableFuture<AcquireAnswer>> answers = take(SEARCH, requests, Claims::searchOfOneKey);
+        return IntStream.range(0, requests.size())
+                .mapToObj(i -> answers.get(i).thenCompose(answer -> orOtherPermit(requests.get(i), answer)))
+                .toList();
+    }
+
+    private List<CompletableFuture<AcquireAnswer>> take(
+            Script script, List<LeaseRequest> requests, Function<LeaseRequest, List<String>> arguments) {
+        List<Invocation> invocations = invocations(requests, LeaseRequest::resource, arguments);
+        if (replicated == null) {
+            return answers(requests, invocations, run(connections.calls(), script, invocations), Claims::answer);
+        }
+        RedisDriver.Replicated result = replicated.runAndAwaitReplicas(script, invocations, replicas);
         List<CompletableFuture<AcquireAnswer>> answers =
-                answers(requests, invocations, result.answers(), LeaseScripts::acquired);
+                answers(requests, invocations, result.answers(), Claims::answer);
         return result.replicas() >= replicas ? answers : withoutGrants(requests, answers, result.replicas());
     }
 
-    private static AcquireAnswer acquired(LeaseRequest request, Object answer) {
-        if (answer instanceof Long base) {
-            return new AcquireAnswer.Granted(Math.abs(base), request.sentAt(), base < 0);
+    /** In a cluster the permits of a lock are in different slots. So after a busy permit, one round trip looks at all, and another takes a free one. */
+    private CompletableFuture<AcquireAnswer> orOtherPermit(LeaseRequest request, AcquireAnswer answer) {
+        Permit first = request.permit();
+        if (first == null || !(answer instanceof AcquireAnswer.NoFreePermit)) {
+            return CompletableFuture.completedFuture(answer);
         }
-        List<?> busy = (List<?>) answer;
-        Duration askAgain = Duration.of((Long) busy.get(0), ChronoUnit.MICROS);
-        if (busy.size() == 1) {
-            return new AcquireAnswer.Busy(askAgain, null);
+        List<Permit> others = IntStream.range(1, first.limit()).mapToObj(first::plus).toList();
+        List<CompletableFuture<Boolean>> areFree = areFree(others.stream().map(Permit::resource).toList());
+        CompletableFuture<AcquireAnswer> result = CompletableFuture.completedFuture(answer);
+        for (int i = 0; i < others.size(); i++) {
+            Permit other = others.get(i);
+            CompletableFuture<Boolean> isFree = areFree.get(i);
+            result = result.thenCompose(before -> before instanceof AcquireAnswer.PermitGranted
+                    ? CompletableFuture.completedFuture(before)
+                    : isFree.thenCompose(free -> free
+                            ? take(SEARCH, List.of(beginningAt(other, request)), Claims::searchOfOneKey).get(0)
+                            : CompletableFuture.completedFuture(before)));
         }
-        String holder = String.valueOf(busy.get(1));
-        return new AcquireAnswer.Busy(
-                askAgain, holder + " (" + busy.get(2) + ")", LockStatus.Elsewhere.read(holder, (Long) busy.get(3)));
+        return result;
+    }
+
+    private static LeaseRequest beginningAt(Permit permit, LeaseRequest request) {
+        return new LeaseRequest(
+                permit.resource(), request.ticket(), request.lease(), request.holder(), request.sentAt(), permit);
     }
 
     /** Releases the leases that too few replicas know of, and fails their requests. */
@@ -96,19 +117,25 @@ final class LeaseScripts implements LeaseBatches {
         List<LeaseRelease> releases = new ArrayList<>();
         for (int i = 0; i < requests.size(); i++) {
             LeaseRequest request = requests.get(i);
-            if (answers.get(i)
-                    .handle((answer, failure) -> answer instanceof AcquireAnswer.Granted)
-                    .join()) {
-                releases.add(new LeaseRelease(request.resource(), request.ticket()));
+            Resource granted = answers.get(i).handle((answer, failure) -> granted(request, answer)).join();
+            if (granted != null) {
+                releases.add(new LeaseRelease(granted, request.ticket()));
                 rest.set(
                         i,
                         CompletableFuture.failedFuture(new IllegalStateException("Only " + reached + " of " + replicas
-                                + " replicas know of the lease on " + request.resource()
+                                + " replicas know of the lease on " + granted
                                 + ", which was given back. See coordination.redis.wait-replicas.")));
             }
         }
         release(releases).forEach(RedisDriver::await);
         return rest;
+    }
+
+    private static @Nullable Resource granted(LeaseRequest request, @Nullable AcquireAnswer answer) {
+        if (answer instanceof AcquireAnswer.PermitGranted found) {
+            return found.permit().resource();
+        }
+        return answer instanceof AcquireAnswer.Granted ? request.resource() : null;
     }
 
     AcquireAnswer.@Nullable Granted reacquire(Ticket released, LeaseRequest request) {
@@ -123,7 +150,7 @@ final class LeaseScripts implements LeaseBatches {
                         released.toString(),
                         request.ticket().toString(),
                         request.holder().thread(),
-                        micros(request.lease()))
+                        Claims.micros(request.lease()))
                 .get(0);
         return base == 0 ? null : new AcquireAnswer.Granted(base, request.sentAt(), false);
     }
@@ -133,7 +160,7 @@ final class LeaseScripts implements LeaseBatches {
         List<Invocation> invocations = invocations(
                 requests,
                 LeaseRequest::resource,
-                request -> List.of(request.ticket().toString(), micros(request.lease())));
+                request -> List.of(request.ticket().toString(), Claims.micros(request.lease())));
         return answers(
                 requests,
                 invocations,
@@ -155,12 +182,7 @@ final class LeaseScripts implements LeaseBatches {
 
     /** A lock that cannot be read counts as held, unless none can be. */
     List<Resource> free(List<Resource> awaited) {
-        List<Invocation> invocations = invocations(awaited, Function.identity(), resource -> List.of());
-        List<CompletableFuture<Boolean>> answers = answers(
-                awaited,
-                invocations,
-                connections.calls().run(FREE, invocations),
-                (resource, answer) -> answer.equals(1L));
+        List<CompletableFuture<Boolean>> answers = areFree(awaited);
         List<Resource> free = IntStream.range(0, awaited.size())
                 .filter(i -> answers.get(i).exceptionally(failure -> false).join())
                 .mapToObj(awaited::get)
@@ -169,6 +191,12 @@ final class LeaseScripts implements LeaseBatches {
             answers.forEach(RedisDriver::await);
         }
         return free;
+    }
+
+    private List<CompletableFuture<Boolean>> areFree(List<Resource> locks) {
+        List<Invocation> invocations = invocations(locks, Function.identity(), resource -> List.of());
+        return answers(
+                locks, invocations, run(connections.calls(), FREE, invocations), (resource, answer) -> answer.equals(1L));
     }
 
     /** Fails if Redis does not answer, and needs no other rights than locks. */
@@ -235,9 +263,5 @@ final class LeaseScripts implements LeaseBatches {
     /** The length of the name separates it from the key, whatever they contain. */
     private String key(Resource resource) {
         return prefix + ":lock:" + resource.name().length() + ":" + resource.name() + ":" + resource.key();
-    }
-
-    private static String micros(Duration duration) {
-        return Long.toString(duration.toNanos() / 1_000);
     }
 }

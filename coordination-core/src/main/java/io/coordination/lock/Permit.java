@@ -1,0 +1,37 @@
+package io.coordination.lock;
+
+import java.util.Objects;
+/**
+ * One of the permits of a lock. Each permit is a resource of its own, with its own lease and fencing tokens. Number zero is the lock itself, so a caller
+ * that takes the lock without permits uses up one of them.
+ *
+ * @param number from 0 to {@code limit - 1}
+ * @param limit how many permits the lock has
+ */
+public record Permit(Resource lock, int number, int limit) {
+
+    /** Stands between the key of the lock and the number, in the key of a permit. */
+    public static final String SEPARATOR = "#permit-";
+
+    public Permit {
+        Objects.requireNonNull(lock, "lock");
+        if (number < 0 || number >= limit) {
+            throw new IllegalArgumentException(
+                    "The number of a permit must be from 0 to " + (limit - 1) + ", but was " + number + ".");
+        }
+    }
+
+    /** {@return the resource whose lease is this permit} */
+    public Resource resource() {
+        return number == 0 ? lock : Resource.of(lock.name(), lock.key() + SEPARATOR + number);
+    }
+
+    /** Returns the permit so many numbers further on. Zero follows the last number. */
+    public Permit plus(int steps) {
+        return withNumber((number + steps) % limit);
+    }
+
+    public Permit withNumber(int value) {
+        return new Permit(lock, value, limit);
+    }
+}

@@ -1,0 +1,146 @@
+package io.coordination.jdbc;
+
+import io.coordination.lock.AcquireAnswer;
+import io.coordination.lock.LeaseRelease;
+import io.coordination.lock.LeaseRequest;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Permit;
+import io.coordination.lock.Resource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.JdbcOperations;
+/**
+ * Answers a batch of acquisitions in which some {@linkplain LeaseRequest#permit() search for a permit}. PostgreSQL finds and takes permits in one
+ * statement. Other databases read the rows of the permits first. A search that loses its permit to another one begins again.
+ */
+record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<String> wakeUps) {
+
+    private static final int ATTEMPTS = 4;
+
+    /** So many permits are read at first. All others are read only if none of these is available. */
+    private static final int FIRST_READ = 8;
+
+    /**
+     * A search, for {@link Dialect#searchPermits}.
+     *
+     * @param claim for permit zero
+     * @param beginningOfId as {@link TableFormat#beginningOfId}, for the name of the lock
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Start(Permit first, Claim claim, byte[] beginningOfId) {}
+
+    /**
+     * The permit that a search has found.
+     *
+     * @param search its index among the searches
+     * @param tokenBase of its grant; 0 if it was not taken
+     * @param needsTakeRules whether it is still to be taken; if not, and it was not taken, another ticket was quicker
+     */
+    record Found(int search, int number, long tokenBase, boolean needsTakeRules) {}
+
+    List<AcquireAnswer> acquire(List<LeaseRequest> requests) {
+        List<LeaseRequest> plain = requests.stream().filter(request -> request.permit() == null).toList();
+        if (plain.size() == requests.size()) {
+            return protocol.acquire(jdbc, requests, wakeUps);
+        }
+        Map<LeaseRequest, AcquireAnswer> answers = take(plain);
+        for (int attempt = 0; attempt < ATTEMPTS && answers.size() < requests.size(); attempt++) {
+            search(requests.stream().filter(request -> !answers.containsKey(request)).toList(), answers);
+        }
+        // The manager goes on with other permits
+        AcquireAnswer unlucky = new AcquireAnswer.Busy(Duration.ZERO, null);
+        return requests.stream().map(request -> answers.getOrDefault(request, unlucky)).toList();
+    }
+
+    private void search(List<LeaseRequest> searches, Map<LeaseRequest, AcquireAnswer> answers) {
+        List<Found> results = protocol.rows().searchPermits(jdbc, searches);
+        searches.forEach(search -> answers.put(search, new AcquireAnswer.NoFreePermit()));
+        Map<Permit, LeaseRequest> toTake = new HashMap<>();
+        Set<Resource> chosen = new HashSet<>();
+        for (Found found : results == null ? read(searches) : results) {
+            LeaseRequest search = searches.get(found.search);
+            Permit permit = first(search).withNumber(found.number);
+            answers.remove(search);
+            if (found.tokenBase != 0) {
+                answers.put(search, new AcquireAnswer.PermitGranted(permit, protocol.grantedWithoutWaiters(search, found.tokenBase)));
+            } else if (found.needsTakeRules && chosen.add(permit.resource())) {
+                toTake.put(permit, search);
+            }
+        }
+        takePermits(toTake, answers);
+    }
+
+    private void takePermits(Map<Permit, LeaseRequest> searches, Map<LeaseRequest, AcquireAnswer> answers) {
+        Map<LeaseRequest, AcquireAnswer> taken = take(searches.entrySet().stream()
+                .map(search -> search.getValue().only(search.getKey()))
+                .toList());
+        List<LeaseRelease> refused = new ArrayList<>();
+        searches.forEach((permit, search) -> {
+            if (taken.get(search.only(permit)) instanceof AcquireAnswer.Granted granted) {
+                answers.put(search, new AcquireAnswer.PermitGranted(permit, granted));
+            } else {
+                refused.add(new LeaseRelease(permit.resource(), search.ticket()));
+            }
+        });
+        if (!refused.isEmpty()) {
+            // These tickets have joined a queue
+            protocol.release(jdbc, refused, wakeUps);
+        }
+    }
+
+    private Map<LeaseRequest, AcquireAnswer> take(List<LeaseRequest> requests) {
+        List<AcquireAnswer> answers = requests.isEmpty() ? List.of() : protocol.acquire(jdbc, requests, wakeUps);
+        Map<LeaseRequest, AcquireAnswer> byRequest = new HashMap<>();
+        for (int i = 0; i < requests.size(); i++) {
+            byRequest.put(requests.get(i), answers.get(i));
+        }
+        return byRequest;
+    }
+
+    /** Chooses a different available permit for each search. */
+    private List<Found> read(List<LeaseRequest> searches) {
+        List<Found> found = new ArrayList<>();
+        Set<Resource> chosen = new HashSet<>();
+        List<Integer> open = IntStream.range(0, searches.size()).boxed().collect(Collectors.toList());
+        for (int reach : List.of(FIRST_READ, LockOptions.MAXIMUM_PERMITS)) {
+            List<Resource> candidates = open.stream()
+                    .flatMap(i -> permits(first(searches.get(i)), reach))
+                    .map(Permit::resource)
+                    .distinct()
+                    .toList();
+            Map<Resource, LeaseRow> rows = protocol.rows().readLocks(jdbc, candidates);
+            open.removeIf(i -> {
+                LeaseRequest search = searches.get(i);
+                Optional<Permit> available = permits(first(search), reach)
+                        .filter(permit -> isAvailable(rows.get(permit.resource()), search) && chosen.add(permit.resource()))
+                        .findFirst();
+                available.ifPresent(permit -> found.add(new Found(i, permit.number(), 0, true)));
+                return available.isPresent() || first(search).limit() <= reach;
+            });
+        }
+        return found;
+    }
+
+    private static boolean isAvailable(@Nullable LeaseRow row, LeaseRequest search) {
+        return row == null || row.isAvailableTo(search.ticket().toString());
+    }
+
+    private static Stream<Permit> permits(Permit first, int reach) {
+        return IntStream.range(0, Math.min(reach, first.limit())).mapToObj(first::plus);
+    }
+
+    private static Permit first(LeaseRequest search) {
+        return Objects.requireNonNull(search.permit());
+    }
+}

@@ -1,0 +1,20 @@
+-- For each lock: the arguments of acquire.lua, then the number of the permit that the key stands for, and how many permits there are.
+-- With 0 permits it answers as acquire.lua. Otherwise it takes the first free permit from that number on, and joins no queue. It then answers
+-- how many permits it has passed over and the token base, or nothing.
+local function isAvailable(permit, ticket)
+  local row = redis.call('HMGET', permit, 'owner', 'until', 'next-ticket', 'others')
+  if not row[1] or row[1] == ticket then return true end
+  local reservation = (row[3] ~= '0' or row[4] ~= '0') and 250000 or 0
+  return row[2] + reservation <= now
+end
+
+return each(5, function(key, ticket, thread, lease, first, limit)
+  if limit == '0' then return take(key, ticket, thread, lease) end
+  local lock = first == '0' and key or string.sub(key, 1, #key - #'#permit-' - #first)
+  for step = 0, limit - 1 do
+    local number = (first + step) % limit
+    local permit = number == 0 and lock or lock .. '#permit-' .. text(number)
+    if isAvailable(permit, ticket) then return {step, take(permit, ticket, thread, lease)} end
+  end
+  return {}
+end)

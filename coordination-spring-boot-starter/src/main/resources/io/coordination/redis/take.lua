@@ -1,0 +1,57 @@
+-- Goes before the scripts that take locks. The rules are those of io.coordination.jdbc.TakeRules.
+-- Answers the token base if it is granted, negated if others wait. Otherwise it answers the microseconds until it is worth asking again, and of the
+-- holder the process, thread and token base. The field 'others' is 0 if no further ticket waits, 2 if all are in the queue, and 1 if a release
+-- before 0.3 has added one that is not.
+local nowText, lastLease, endsText, keepText = text(now)
+
+local function contend(lock, ticket, thread, lease)
+  local row = redis.call('HMGET', lock, 'owner', 'thread', 'base', 'until', 'next', 'others', 'queue')
+  local owner, base, ends, next, others = row[1] or '', tonumber(row[3] or 0), tonumber(row[4] or 0), row[5] or '', row[6] or '0'
+  local queue = without(row[7] or '', ticket)
+  local mine, isBehindNext = owner == ticket, next ~= '' and micros(next) < micros(ticket)
+  if mine or ends <= now and (not isBehindNext or ends + 250000 <= now) then
+    local othersWait = others ~= '0'
+    if not mine then base = math.max(base + 1, now) end
+    if not mine and isBehindNext then
+      -- The next one has missed its reservation, and more may be dead. The living ones join again.
+      if othersWait then wake('', lock) end
+      next, others, queue = '', '0', ''
+    elseif next == ticket then
+      next = ''
+    end
+    if others == '2' and queue == '' then others = '0' end
+    ends = math.max(ends, now + lease)
+    redis.call('HSET', lock, 'owner', ticket, 'thread', thread, 'base', text(base), 'until', text(ends))
+    store(lock, next, others, queue)
+    redis.call('PEXPIRE', lock, millisToKeep(ends))
+    return (othersWait or next ~= '') and -base or base
+  end
+  if next == '' and others == '0' then
+    next = ticket
+  elseif next ~= ticket then
+    queue = queue .. ticket .. '\n'
+    if others == '0' then others = '2' end
+  end
+  store(lock, next, others, queue)
+  if ends <= now then return {ends + 250000 - now} end
+  if next == ticket then wake(process(owner), lock) end
+  return {ends - now, process(owner), row[2] or '', base}
+end
+
+local function take(lock, ticket, thread, lease)
+  local row = redis.call('HMGET', lock, 'owner', 'base', 'until', 'next-ticket', 'others')
+  if row[1] and (row[1] ~= '' or row[4] ~= '0' or row[5] ~= '0' or tonumber(row[3]) > now) then
+    return contend(lock, ticket, thread, tonumber(lease))
+  end
+  -- The usual case: new or released, and no ticket waits. The rules above come to the same, and write more.
+  if lease ~= lastLease then lastLease, endsText, keepText = lease, text(now + lease), millisToKeep(now + lease) end
+  local base = now
+  if row[1] then
+    base = math.max(row[2] + 1, now)
+    redis.call('HSET', lock, 'owner', ticket, 'thread', thread, 'base', base == now and nowText or text(base), 'until', endsText)
+  else
+    redis.call('HSET', lock, 'owner', ticket, 'thread', thread, 'base', nowText, 'until', endsText, 'next', '', 'next-ticket', '0', 'others', '0')
+  end
+  redis.call('PEXPIRE', lock, keepText)
+  return base
+end
