@@ -22,6 +22,7 @@ final class EffectRunner {
     private final Observers<LockObserver> observers;
     private final Census census;
     private final WarningLimit riskWarnings;
+    private final WarningLimit deadlockWarnings;
     private final Function<Resource, Stripe> stripes;
 
     EffectRunner(
@@ -31,6 +32,7 @@ final class EffectRunner {
             Function<Resource, Stripe> stripes,
             TimeSource time) {
         this.riskWarnings = new WarningLimit(time);
+        this.deadlockWarnings = new WarningLimit(time);
         this.store = store;
         this.observers = new Observers<>(observers);
         this.census = census;
@@ -132,6 +134,11 @@ final class EffectRunner {
     /** Refuses a waiter that is not counted, or not any more. */
     void turnAway(Waiter waiter, Refusal refusal, Moment at) {
         log.debug("{} refused to {}: {}", waiter.resource, waiter.holder, refusal);
+        if (refusal.deadlock() != null) {
+            // With tryAcquire or a skipped call, no exception shows the cycle
+            log.atLevel(deadlockWarnings.isAllowed() ? Level.WARN : Level.DEBUG)
+                    .log("{}", refusal.inWords(waiter.resource, between(waiter.since, at)));
+        }
         notAcquired(waiter, refusal.reason(), at);
         boolean isStoreUnavailable = refusal.reason() == LockNotAcquiredException.Reason.STORE_UNAVAILABLE;
         waiter.complete(isStoreUnavailable ? refusal.withBottleneck(store.bottleneck()) : refusal);

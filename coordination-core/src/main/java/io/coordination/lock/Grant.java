@@ -41,6 +41,15 @@ final class Grant implements Outcome {
 
     boolean warnedOfLongHold;
 
+    /**
+     * Whether the thread that blocked for it is taken to be its holder: its handle is open, and no frame was entered. Not volatile, as it is read only
+     * after a long wait.
+     */
+    boolean isBare;
+
+    /** Made when the search for deadlocks first needs it. */
+    private @Nullable GrantFrames frames;
+
     Grant(Waiter waiter, Tenure tenure, Moment grantedAt) {
         this.waiter = waiter;
         this.handOver = tenure.handOvers();
@@ -65,6 +74,15 @@ final class Grant implements Outcome {
                 lossListeners = new LossListeners();
             }
             return lossListeners;
+        }
+    }
+
+    GrantFrames frames() {
+        synchronized (this) {
+            if (frames == null) {
+                frames = new GrantFrames();
+            }
+            return frames;
         }
     }
 

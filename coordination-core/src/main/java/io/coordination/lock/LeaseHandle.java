@@ -10,11 +10,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +36,9 @@ final class LeaseHandle implements Lease {
 
     /** 1 once closed. Changed through {@link #CLOSED} only. */
     private volatile int closed;
+
+    /** Counts the closed handles of the thread that blocked for this one; null if none did. */
+    private @Nullable AtomicInteger closedOfThread;
 
     /**
      * The parts of a manager that its handles use.
@@ -129,12 +134,14 @@ final class LeaseHandle implements Lease {
     public LeaseFrame enter() {
         ensureHeld();
         manager.workListeners.beforeWork(this);
+        // From now on only frames tell who holds it: a lease that outlives its frame belongs to asynchronous work
+        grant.isBare = false;
         return manager.frames.push(this);
     }
 
     @Override
     public void close() {
-        if (CLOSED.compareAndSet(this, 0, 1) && grant.closeHandle()) {
+        if (closeHandle()) {
             manager.stripes.apply(resource()).step(resource(), grant, (lock, ended, now) -> {
                 lock.released(ended, now);
                 return lock;
@@ -180,7 +187,7 @@ final class LeaseHandle implements Lease {
 
     private CompletableFuture<Boolean> closeForConfirmation() {
         Stripe stripe = manager.stripes.apply(resource());
-        if (CLOSED.compareAndSet(this, 0, 1) && grant.closeHandle()) {
+        if (closeHandle()) {
             return stripe.step(resource(), grant, (lock, ended, now) -> {
                 lock.released(ended, now);
                 return lock.confirmation(ended);
@@ -189,6 +196,24 @@ final class LeaseHandle implements Lease {
         return grant.isOver()
                 ? stripe.step(resource(), grant, (lock, ended, now) -> lock.confirmation(ended))
                 : Releases.NONE_PENDING;
+    }
+
+    /** Marks the calling thread as the holder, before it gets the handle. */
+    void belongsToCallingThread() {
+        closedOfThread = manager.frames.countHandle();
+        grant.isBare = true;
+    }
+
+    /** True if this call has closed the last handle of the grant. */
+    private boolean closeHandle() {
+        if (!CLOSED.compareAndSet(this, 0, 1)) {
+            return false;
+        }
+        if (closedOfThread != null) {
+            grant.isBare = false;
+            closedOfThread.incrementAndGet();
+        }
+        return grant.closeHandle();
     }
 
     private void step(BiConsumer<ResourceLock, Moment> step) {

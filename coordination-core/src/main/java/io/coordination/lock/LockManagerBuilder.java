@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -141,6 +142,11 @@ public final class LockManagerBuilder {
                 ? process
                 : new ProcessId(nodeId, timeSource.now().micros());
         return new StripedLockManager(this, store, new Tickets(self, clock));
+    }
+
+    /** {@return the long waits of a manager, for the detection of deadlocks between instances} Empty unless a builder has made this very object. */
+    public static Optional<LongWaits> longWaitsOf(DistributedLockManager manager) {
+        return manager instanceof StripedLockManager built ? Optional.of(built.blockedHolders) : Optional.empty();
     }
 
     private static int requirePositive(String what, int value) {

@@ -4,12 +4,12 @@ import io.coordination.CoordinationException;
 import java.time.Duration;
 
 /** A lease could not be obtained. Nothing is held, and nothing is left waiting. */
-public final class LockNotAcquiredException extends CoordinationException {
+public class LockNotAcquiredException extends CoordinationException {
 
     private static final long serialVersionUID = 1L;
 
     public enum Reason {
-        /** Others held the resource until the wait ended. */
+        /** Others held the resource until the wait ended, or a deadlock ended the wait early. */
         BUSY,
         /** The store did not answer until the wait ended. */
         STORE_UNAVAILABLE,

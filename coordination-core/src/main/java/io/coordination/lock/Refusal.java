@@ -9,26 +9,37 @@ record Refusal(
         Reason reason,
         @Nullable String holder,
         @Nullable Throwable cause,
-        @Nullable String bottleneck) implements Outcome {
+        @Nullable String bottleneck,
+        @Nullable Deadlock deadlock)
+        implements Outcome {
 
-    static final Refusal SHUT_DOWN = new Refusal(Reason.SHUT_DOWN, null, null, null);
-    static final Refusal FULL = new Refusal(Reason.FULL, null, null, null);
+    static final Refusal SHUT_DOWN = new Refusal(Reason.SHUT_DOWN, null, null, null, null);
+    static final Refusal FULL = new Refusal(Reason.FULL, null, null, null, null);
 
     static Refusal busy(@Nullable String holder) {
-        return new Refusal(Reason.BUSY, holder, null, null);
+        return new Refusal(Reason.BUSY, holder, null, null, null);
+    }
+
+    static Refusal deadlocked(Deadlock deadlock) {
+        return new Refusal(Reason.BUSY, null, null, null, deadlock);
     }
 
     static Refusal storeUnavailable(Throwable cause) {
-        return new Refusal(Reason.STORE_UNAVAILABLE, null, cause, null);
+        return new Refusal(Reason.STORE_UNAVAILABLE, null, cause, null, null);
     }
 
     /** @param value as {@link LeaseStore#bottleneck} */
     Refusal withBottleneck(@Nullable String value) {
-        return new Refusal(reason, holder, cause, value);
+        return new Refusal(reason, holder, cause, value, deadlock);
     }
 
     String inWords(Resource resource, Duration waited) {
         String notAcquired = "The lock " + resource + " was not acquired";
+        if (deadlock != null) {
+            return notAcquired + " because of a deadlock: " + deadlock
+                    + ". This caller was refused, so that the others can go on. Take the locks in one call"
+                    + " (repeat @WithLock, or use runAll), or in the same order everywhere.";
+        }
         if (bottleneck != null) {
             return notAcquired + " within " + waited.toMillis() + " ms, and nothing is held. " + bottleneck;
         }

@@ -90,6 +90,14 @@ final class ResourceLock {
         }
     }
 
+    /** Ends a wait early, unless it has ended. */
+    void refuse(Waiter waiter, Refusal refusal, Moment now) {
+        loseIfOver(now);
+        if (waiters.queue.remove(waiter)) {
+            refuse(List.of(waiter), refusal, now);
+        }
+    }
+
     void answered(LeaseRequest request, AcquireAnswer answer, Moment now) {
         loseIfOver(now);
         if (answer instanceof AcquireAnswer.Granted granted) {

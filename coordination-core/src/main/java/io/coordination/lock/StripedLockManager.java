@@ -46,6 +46,7 @@ final class StripedLockManager implements DistributedLockManager {
     private final EffectRunner runner;
     private final Stripe[] stripes = new Stripe[STRIPES];
     private final ThreadFrames frames = new ThreadFrames();
+    final BlockedHolders blockedHolders;
     private final LeaseHandle.Manager forHandles;
     private final Stripe.Step<LockOptions, Waiter> want = this::want;
     private final ThreadLocal<@Nullable Holder> holders = new ThreadLocal<>();
@@ -66,6 +67,7 @@ final class StripedLockManager implements DistributedLockManager {
         this.forHandles = new LeaseHandle.Manager(
                 time, this::stripe, frames, new WorkListeners(from.workListeners, time), this::callback);
         this.alarm = new Alarm(scheduler, this::tick);
+        this.blockedHolders = new BlockedHolders(time, scheduler, this::grantOf);
         FastPath fastPath = store instanceof LocalLeaseStore local ? local.fastPath(time) : null;
         Arrays.setAll(stripes, i -> new Stripe(time, tickets, fastPath, runner::run, alarm, census));
         this.wakeUps = from.wakeUps == null
@@ -97,6 +99,7 @@ final class StripedLockManager implements DistributedLockManager {
     }
 
     private Lease readyForWork(LeaseHandle lease) {
+        lease.belongsToCallingThread();
         try {
             forHandles.workListeners().beforeWork(lease);
             return lease;
@@ -248,6 +251,7 @@ final class StripedLockManager implements DistributedLockManager {
             wakeUps.close();
         }
         alarm.close();
+        blockedHolders.close();
         if (ownScheduler != null) {
             ownScheduler.close();
         }
@@ -260,6 +264,7 @@ final class StripedLockManager implements DistributedLockManager {
 
     // ---- waiting
 
+    @SuppressWarnings("try") // the registration is only closed
     private Outcome await(Waiter waiter) throws InterruptedException {
         waiter.thread = RunningBody.thread();
         try {
@@ -267,7 +272,14 @@ final class StripedLockManager implements DistributedLockManager {
                 // The holder is likely to be about to hand over.
                 boolean unused = BriefSpin.until(waiter::isDone);
             }
-            return waiter.get();
+            if (waiter.isDone() || waiter.triesOnce() || !frames.mayHoldLease()) {
+                return waiter.get();
+            }
+            frames.publish();
+            try (var blocked =
+                    blockedHolders.add(waiter, List.of(waiter.resource), refusal -> refuse(waiter, refusal))) {
+                return waiter.get();
+            }
         } catch (InterruptedException interrupted) {
             giveUp(waiter);
             throw interrupted;
@@ -323,7 +335,9 @@ final class StripedLockManager implements DistributedLockManager {
     private LeaseHandle lease(Waiter waiter, Outcome outcome) {
         if (outcome instanceof Refusal refusal) {
             Duration waited = Duration.ofNanos(Math.max(0, time.nanos() - waiter.since.nanos()));
-            throw new LockNotAcquiredException(waiter.resource, refusal, waited);
+            throw refusal.deadlock() == null
+                    ? new LockNotAcquiredException(waiter.resource, refusal, waited)
+                    : new LockDeadlockException(waiter.resource, refusal, waited);
         }
         return new LeaseHandle((Grant) outcome, forHandles);
     }
@@ -331,6 +345,16 @@ final class StripedLockManager implements DistributedLockManager {
     private void giveUp(Waiter waiter) {
         Resource resource = waiter.resource;
         stripe(resource).stepIfPresent(resource, (lock, now) -> lock.giveUp(waiter, now));
+    }
+
+    private void refuse(Waiter waiter, Refusal refusal) {
+        stripe(waiter.resource).stepIfPresent(waiter.resource, (lock, now) -> lock.refuse(waiter, refusal, now));
+    }
+
+    private @Nullable Grant grantOf(Resource resource) {
+        @Nullable Grant[] found = new Grant[1];
+        stripe(resource).lookAt(resource, lock -> found[0] = lock.held());
+        return found[0];
     }
 
     private long tick() {

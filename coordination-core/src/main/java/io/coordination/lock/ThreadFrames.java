@@ -4,6 +4,7 @@ import io.coordination.runtime.RunningBody;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,11 @@ final class ThreadFrames {
 
         /** The innermost frame of each resource. */
         final Map<Resource, Frame> byResource = new HashMap<>(2);
+
+        /** The handles that the thread has blocked for, and how many of them any thread has closed. */
+        int handles;
+
+        final AtomicInteger closedHandles = new AtomicInteger();
     }
 
     LeaseFrame push(LeaseHandle lease) {
@@ -37,6 +43,27 @@ final class ThreadFrames {
     Lease innermost() {
         Frame frame = open.get().innermost;
         return frame == null ? null : frame.lease;
+    }
+
+    /** Counts a handle that the calling thread has acquired. Returns the counter to raise when it is closed. */
+    AtomicInteger countHandle() {
+        Open frames = open.get();
+        frames.handles++;
+        return frames.closedHandles;
+    }
+
+    /** False if the calling thread holds no lease, and so cannot be in a deadlock. */
+    boolean mayHoldLease() {
+        Open frames = open.get();
+        return frames.innermost != null || frames.handles != frames.closedHandles.get();
+    }
+
+    /** Shows the frames of the calling thread to the search for deadlocks. Each frame is published once. */
+    void publish() {
+        for (Frame frame = open.get().innermost; frame != null && !frame.isPublished; frame = frame.outer) {
+            frame.isPublished = true;
+            frame.lease.grant().frames().add(RunningBody.thread(), frame);
+        }
     }
 
     void ensureHeld() {
@@ -59,7 +86,7 @@ final class ThreadFrames {
         return frame == null ? null : frame.lease.reenter();
     }
 
-    private static final class Frame implements LeaseFrame {
+    private static final class Frame implements LeaseFrame, GrantFrames.Entry {
 
         final LeaseHandle lease;
         private final RunningBody body = new RunningBody();
@@ -70,6 +97,7 @@ final class ThreadFrames {
         private @Nullable Frame inner;
         private @Nullable Frame outerOfResource;
         private boolean isClosed;
+        private boolean isPublished;
 
         Frame(LeaseHandle lease, Open frames) {
             this.frames = frames;
@@ -81,8 +109,16 @@ final class ThreadFrames {
             }
         }
 
+        @Override
+        public boolean keepsGrant() {
+            return !lease.isClosed();
+        }
+
         private void unlink() {
             isClosed = true;
+            if (isPublished) {
+                lease.grant().frames().remove(RunningBody.thread(), this);
+            }
             if (outer != null) {
                 outer.inner = inner;
             }

@@ -50,13 +50,13 @@ class AskingTests extends LockScript {
         lock.want(ONCE, HOLDER, now());
         lock.answered(theOnly(Effect.Ask.class).request(), new AcquireAnswer.Unknown(cause), now());
         assertThat(theOnly(Effect.Refuse.class).refusal())
-                .isEqualTo(new Refusal(LockNotAcquiredException.Reason.STORE_UNAVAILABLE, null, cause, null));
+                .isEqualTo(new Refusal(LockNotAcquiredException.Reason.STORE_UNAVAILABLE, null, cause, null, null));
 
         lock.want(ONCE, HOLDER, now());
         lock.answered(
                 theOnly(Effect.Ask.class).request(), new AcquireAnswer.Busy(Duration.ofSeconds(5), "them"), now());
         assertThat(theOnly(Effect.Refuse.class).refusal())
-                .isEqualTo(new Refusal(LockNotAcquiredException.Reason.BUSY, "them", null, null));
+                .isEqualTo(new Refusal(LockNotAcquiredException.Reason.BUSY, "them", null, null, null));
     }
 
     @Test

@@ -1,0 +1,222 @@
+package io.coordination.lock;
+
+import io.coordination.lock.Deadlock.Hold;
+import io.coordination.lock.Deadlock.Wait;
+import io.coordination.runtime.RunningBody;
+import io.coordination.time.Alarm;
+import io.coordination.time.Scheduler;
+import io.coordination.time.TimeSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The threads of one manager that hold a lease and block for another one. Breaks the deadlocks among them.
+ *
+ * <p>A cycle through frames is broken when its last thread blocks. A handle without a frame may have been passed to another thread, so a cycle through it
+ * is broken only when all its waits are long.
+ *
+ * <p>Threads: any. A registered thread cannot go on while another one searches. The lock here is taken before that of a stripe, and never after it.
+ */
+final class BlockedHolders implements LongWaits {
+
+    private static final long LONG_WAIT = TimeUnit.MILLISECONDS.toNanos(1500);
+
+    private final TimeSource time;
+    private final Function<Resource, @Nullable Grant> grants;
+    private final Alarm alarm;
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Map<Thread, Blocked> byThread = new HashMap<>();
+    private final Map<Wait, Blocked> shortWaits = new LinkedHashMap<>();
+    private final Map<Wait, Blocked> longWaits = new LinkedHashMap<>();
+    private long numbers;
+
+    /** The registration of a blocked thread, which that thread must close. */
+    final class Blocked implements AutoCloseable {
+        private final Thread thread = RunningBody.thread();
+        private final long longFrom = time.nanos() + LONG_WAIT;
+        private final Wait wait;
+        private final Waiter waiter;
+        private final Consumer<Refusal> refuse;
+
+        private Blocked(Wait wait, Waiter waiter, Consumer<Refusal> refuse) {
+            this.wait = wait;
+            this.waiter = waiter;
+            this.refuse = refuse;
+        }
+
+        @Override
+        public void close() {
+            boolean unused = locked(() -> remove(this));
+        }
+    }
+
+    /** @param grants the present grant of a resource in this manager */
+    BlockedHolders(TimeSource time, Scheduler scheduler, Function<Resource, @Nullable Grant> grants) {
+        this.time = time;
+        this.grants = grants;
+        this.alarm = new Alarm(scheduler, this::checkLongWaits);
+    }
+
+    /**
+     * Registers the calling thread, which is about to block. If that closes a cycle, one wait of the cycle is refused.
+     *
+     * @param waiter gives the caller and the deadline, and is done when the wait has ended
+     * @param wanted the wait ends when the thread gets any one of these
+     * @param refuse ends the wait, unless it has ended; called at most once, on any thread
+     */
+    Blocked add(Waiter waiter, List<Resource> wanted, Consumer<Refusal> refuse) {
+        long deadline = waiter.since.micros() + waiter.options.waitNanos() / 1000;
+        List<Runnable> refusals = new ArrayList<>();
+        Blocked added = locked(() -> {
+            Blocked blocked = new Blocked(new Wait(waiter.holder, numbers++, deadline, wanted), waiter, refuse);
+            byThread.put(blocked.thread, blocked);
+            shortWaits.put(blocked.wait, blocked);
+            breakDeadlocks(List.of(blocked.wait), this::holdsInFrames, 1, refusals);
+            return blocked;
+        });
+        refusals.forEach(Runnable::run);
+        alarm.ringNoLaterThan(added.longFrom);
+        return added;
+    }
+
+    void close() {
+        alarm.close();
+    }
+
+    @Override
+    public void onLongWait(Runnable listener) {
+        listeners.add(listener);
+    }
+
+    @Override
+    public List<Wait> all() {
+        return locked(() -> List.copyOf(longWaits.keySet()));
+    }
+
+    @Override
+    public List<Hold> holdsOf(Resource resource) {
+        return locked(() -> longWaits.isEmpty() ? List.of() : longHolds(resource));
+    }
+
+    @Override
+    public void refuseVictim(Deadlock deadlock) {
+        locked(() -> takeVictim(deadlock)).run();
+    }
+
+    private long checkLongWaits() {
+        List<Wait> begun = new ArrayList<>();
+        List<Runnable> refusals = new ArrayList<>();
+        long next = locked(() -> {
+            long due = moveLongWaits(begun);
+            // A thread may wait for its own earlier handle, which another thread closes
+            breakDeadlocks(begun, this::longHolds, 2, refusals);
+            return due;
+        });
+        refusals.forEach(Runnable::run);
+        if (!begun.isEmpty()) {
+            listeners.forEach(Runnable::run);
+        }
+        return next;
+    }
+
+    /** Returns when the next wait becomes long. */
+    private long moveLongWaits(List<Wait> moved) {
+        long now = time.nanos();
+        for (var each = shortWaits.values().iterator(); each.hasNext(); ) {
+            Blocked blocked = each.next();
+            if (blocked.longFrom > now) {
+                return blocked.longFrom;
+            }
+            each.remove();
+            longWaits.put(blocked.wait, blocked);
+            moved.add(blocked.wait);
+        }
+        return Alarm.NEVER;
+    }
+
+    private void breakDeadlocks(
+            List<Wait> from, Function<Resource, List<Hold>> holdsOf, int fewestThreads, List<Runnable> refusals) {
+        List<Deadlock> found;
+        // Searches again, as a lease with several holders can be in several cycles
+        do {
+            found = DeadlockSearch.from(from, holdsOf).stream()
+                    .filter(each ->
+                            each.holds().stream().map(Hold::holder).distinct().count() >= fewestThreads)
+                    .toList();
+            for (Deadlock deadlock : found) {
+                // Leases and waits can end during a search. If all still exist, they existed together.
+                if (deadlock.holds().stream()
+                        .allMatch(hold -> holdsOf.apply(hold.resource()).contains(hold))) {
+                    refusals.add(takeVictim(deadlock));
+                }
+            }
+        } while (!found.isEmpty());
+    }
+
+    /** Later searches do not see the victim. Returns its refusal, which must run outside of the lock. */
+    private Runnable takeVictim(Deadlock deadlock) {
+        Blocked victim = shortWaits.getOrDefault(deadlock.victim(), longWaits.get(deadlock.victim()));
+        return victim != null && remove(victim) ? () -> victim.refuse.accept(Refusal.deadlocked(deadlock)) : () -> {};
+    }
+
+    private boolean remove(Blocked blocked) {
+        byThread.remove(blocked.thread, blocked);
+        return shortWaits.remove(blocked.wait) != null || longWaits.remove(blocked.wait) != null;
+    }
+
+    private List<Hold> holdsInFrames(Resource resource) {
+        Grant grant = validGrant(resource);
+        return grant == null ? List.of() : holds(resource, grant.frames().holders());
+    }
+
+    private List<Hold> longHolds(Resource resource) {
+        Grant grant = validGrant(resource);
+        if (grant == null) {
+            return List.of();
+        }
+        List<Thread> threads = grant.isBare
+                ? List.of(Objects.requireNonNull(grant.waiter.thread))
+                : grant.frames().holders();
+        return holds(resource, threads).stream()
+                .filter(hold -> longWaits.containsKey(hold.holder()))
+                .toList();
+    }
+
+    private @Nullable Grant validGrant(Resource resource) {
+        Grant grant = grants.apply(resource);
+        return grant == null || grant.isOver() || grant.tenure.isOver(time.now()) ? null : grant;
+    }
+
+    private List<Hold> holds(Resource resource, List<Thread> threads) {
+        List<Hold> holds = new ArrayList<>(1);
+        for (Thread thread : threads) {
+            Blocked blocked = byThread.get(thread);
+            if (blocked != null && !blocked.waiter.isDone()) {
+                holds.add(new Hold(resource, blocked.wait));
+            }
+        }
+        return holds;
+    }
+
+    private <T> T locked(Supplier<T> action) {
+        lock.lock();
+        try {
+            return action.get();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.coordination.lock;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Blocked threads that wait for each other's leases. Applications see it as a {@link LockDeadlockException}.
+ *
+ * @param victim the wait to refuse
+ * @param holds the holders of all resources that these threads wait for, beginning with those that block the victim
+ */
+public record Deadlock(Wait victim, List<Hold> holds) {
+
+    private static final int MOST_SHOWN = 10;
+
+    public Deadlock {
+        holds = List.copyOf(holds);
+    }
+
+    /**
+     * One wait of a blocked thread. The process and the number identify it.
+     *
+     * @param deadlineMicros when the wait would time out, on the wall clock of its process
+     * @param wanted the wait ends when the thread gets any one of these
+     */
+    public record Wait(Holder caller, long number, long deadlineMicros, List<Resource> wanted) {
+
+        /** The first in this order is the victim: it would have timed out first, so no other caller fails because of the detection. */
+        static final Comparator<Wait> BY_DEADLINE = Comparator.comparingLong(Wait::deadlineMicros)
+                .thenComparing(wait -> wait.caller.process())
+                .thenComparingLong(Wait::number);
+
+        public Wait {
+            wanted = List.copyOf(wanted);
+            if (wanted.isEmpty()) {
+                throw new IllegalArgumentException("A wait must be for at least one resource.");
+            }
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Wait wait
+                    && number == wait.number
+                    && caller.process().equals(wait.caller.process());
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * caller.process().hashCode() + Long.hashCode(number);
+        }
+    }
+
+    /** A lease whose holder is blocked. Once the lease or the wait has ended, an equal hold never exists again. */
+    public record Hold(Resource resource, Wait holder) {
+
+        @Override
+        public String toString() {
+            List<Resource> wanted = holder.wanted;
+            return holder.caller + " holds " + resource + " and waits for "
+                    + (wanted.size() == 1
+                            ? wanted.get(0)
+                            : "one of " + wanted.size() + " permits, such as " + wanted.get(0));
+        }
+    }
+
+    /** For people; a long cycle is cut short. */
+    @Override
+    public String toString() {
+        String shown = holds.stream().limit(MOST_SHOWN).map(Hold::toString).collect(Collectors.joining("; "));
+        return holds.size() > MOST_SHOWN ? shown + "; and " + (holds.size() - MOST_SHOWN) + " more" : shown;
+    }
+}

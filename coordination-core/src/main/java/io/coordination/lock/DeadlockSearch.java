@@ -1,0 +1,163 @@
+package io.coordination.lock;
+
+import io.coordination.lock.Deadlock.Hold;
+import io.coordination.lock.Deadlock.Wait;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds deadlocks in a graph of waits and resources. A pure function, linear in the part of the graph that it reaches.
+ *
+ * <p>A wait can end if any of its resources can become free. A resource can become free if all its blocked holders can go on. The rest is stuck. A
+ * deadlock is a group of stuck waits that all reach each other, and reach no other stuck wait. Waits that only queue behind it are not part of it.
+ */
+public final class DeadlockSearch {
+
+    private final Function<Resource, List<Hold>> holdsOf;
+    private final Map<Wait, Node> waits = new HashMap<>();
+    private final Map<Resource, Node> resources = new HashMap<>();
+    private final List<Node> nodes = new ArrayList<>();
+
+    /** A wait, or a resource with its holds. */
+    private static final class Node {
+        final @Nullable Wait wait;
+        final List<Hold> holds;
+        final List<Node> blockers = new ArrayList<>(1);
+        final List<Node> blocked = new ArrayList<>(1);
+
+        /** How many of its blockers must become free before it does. */
+        int missing;
+
+        Node(@Nullable Wait wait, List<Hold> holds) {
+            this.wait = wait;
+            this.holds = holds;
+            this.missing = wait != null ? 1 : holds.size();
+        }
+
+        void isBlockedBy(Node blocker) {
+            blockers.add(blocker);
+            blocker.blocked.add(this);
+        }
+
+        boolean isStuck() {
+            return missing > 0;
+        }
+    }
+
+    private DeadlockSearch(Function<Resource, List<Hold>> holdsOf) {
+        this.holdsOf = holdsOf;
+    }
+
+    /**
+     * {@return the deadlocks that these waits are in, or queue behind} The caller must confirm that the holds of a deadlock existed at the same time.
+     *
+     * @param holdsOf the blocked holders of a resource; asked once for each resource
+     */
+    public static List<Deadlock> from(Collection<Wait> waits, Function<Resource, List<Hold>> holdsOf) {
+        DeadlockSearch search = new DeadlockSearch(holdsOf);
+        waits.forEach(search::nodeOf);
+        search.explore();
+        search.freeAllThatCanGoOn();
+        return search.deadlocks();
+    }
+
+    private Node nodeOf(Wait wait) {
+        return waits.computeIfAbsent(wait, first -> added(new Node(wait, List.of())));
+    }
+
+    private Node nodeOf(Resource resource) {
+        return resources.computeIfAbsent(resource, first -> added(new Node(null, holdsOf.apply(resource))));
+    }
+
+    private Node added(Node node) {
+        nodes.add(node);
+        return node;
+    }
+
+    private void explore() {
+        for (int i = 0; i < nodes.size(); i++) {
+            Node node = nodes.get(i);
+            node.holds.forEach(hold -> node.isBlockedBy(nodeOf(hold.holder())));
+            for (Resource wanted : node.wait == null ? List.<Resource>of() : node.wait.wanted()) {
+                Node resource = nodeOf(wanted);
+                node.isBlockedBy(resource);
+                if (!resource.isStuck()) {
+                    break;
+                }
+            }
+        }
+    }
+
+    private void freeAllThatCanGoOn() {
+        Deque<Node> free = new ArrayDeque<>();
+        nodes.stream().filter(node -> !node.isStuck()).forEach(free::add);
+        while (!free.isEmpty()) {
+            for (Node blocked : free.remove().blocked) {
+                if (--blocked.missing == 0) {
+                    free.add(blocked);
+                }
+            }
+        }
+    }
+
+    /** As in Kosaraju's algorithm: each deadlock contains one start, and any other start queues behind a later one. */
+    private List<Deadlock> deadlocks() {
+        Set<Node> seen = new HashSet<>();
+        List<Node> starts = new ArrayList<>();
+        for (Node node : nodes) {
+            if (!reach(node, each -> each.blocked, seen).isEmpty()) {
+                starts.add(node);
+            }
+        }
+        Collections.reverse(starts);
+        seen.clear();
+        List<Deadlock> found = new ArrayList<>();
+        for (Node start : starts) {
+            if (!reach(start, each -> each.blocked, seen).isEmpty()) {
+                found.add(deadlockOf(start));
+            }
+        }
+        return found;
+    }
+
+    private Deadlock deadlockOf(Node member) {
+        Wait victim = holdsFrom(member).stream()
+                .map(Hold::holder)
+                .min(Wait.BY_DEADLINE)
+                .orElseThrow();
+        return new Deadlock(victim, holdsFrom(nodeOf(victim)));
+    }
+
+    private List<Hold> holdsFrom(Node start) {
+        return reach(start, each -> each.blockers, new HashSet<>()).stream()
+                .flatMap(node -> node.holds.stream())
+                .filter(hold -> nodeOf(hold.holder()).isStuck())
+                .toList();
+    }
+
+    /** Returns the stuck nodes that were not seen before, nearest first, and adds them to {@code seen}. */
+    private static List<Node> reach(Node start, Function<Node, List<Node>> edges, Set<Node> seen) {
+        List<Node> reached = new ArrayList<>();
+        if (start.isStuck() && seen.add(start)) {
+            reached.add(start);
+        }
+        for (int i = 0; i < reached.size(); i++) {
+            for (Node next : edges.apply(reached.get(i))) {
+                if (next.isStuck() && seen.add(next)) {
+                    reached.add(next);
+                }
+            }
+        }
+        return reached;
+    }
+}

@@ -1,0 +1,47 @@
+package io.coordination.lock;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The open frames of one grant, by thread. A frame is added only when its thread blocks for another lock. Safe for any thread. */
+final class GrantFrames {
+
+    private final Map<Thread, Set<Entry>> byThread = new HashMap<>(2);
+
+    interface Entry {
+
+        /** False if the handle of the frame was closed early. */
+        boolean keepsGrant();
+    }
+
+    void add(Thread thread, Entry frame) {
+        synchronized (this) {
+            byThread.computeIfAbsent(thread, first -> new LinkedHashSet<>(2)).add(frame);
+        }
+    }
+
+    void remove(Thread thread, Entry frame) {
+        synchronized (this) {
+            Set<Entry> frames = byThread.get(thread);
+            if (frames != null && frames.remove(frame) && frames.isEmpty()) {
+                byThread.remove(thread);
+            }
+        }
+    }
+
+    List<Thread> holders() {
+        List<Thread> holders = new ArrayList<>(1);
+        synchronized (this) {
+            byThread.forEach((thread, frames) -> {
+                if (frames.stream().anyMatch(Entry::keepsGrant)) {
+                    holders.add(thread);
+                }
+            });
+        }
+        return holders;
+    }
+}

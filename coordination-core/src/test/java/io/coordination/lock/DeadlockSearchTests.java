@@ -1,0 +1,98 @@
+package io.coordination.lock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.ProcessId;
+import io.coordination.lock.Deadlock.Hold;
+import io.coordination.lock.Deadlock.Wait;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class DeadlockSearchTests {
+
+    private static final Holder CALLER = new Holder(new ProcessId("a", 1), "main");
+
+    private final List<Wait> waits = new ArrayList<>();
+    private final Map<Resource, List<Hold>> holds = new HashMap<>();
+
+    @Test
+    void aWaitForAnyPermitIsNotStuckWhileOneHolderRuns() {
+        blocked("lock", "permit0", "permit1");
+        blocked("permit0", "lock");
+
+        assertThat(search()).isEmpty();
+    }
+
+    @Test
+    void aKnotOfPermitsHasOneVictim() {
+        Wait first = blocked("lock", "permit0", "permit1");
+        blocked("permit0", "lock");
+        blocked("permit1", "lock");
+
+        assertThat(search()).singleElement().satisfies(deadlock -> {
+            assertThat(deadlock.victim()).isEqualTo(first);
+            assertThat(deadlock.holds()).hasSize(3);
+            assertThat(deadlock.toString()).contains("waits for one of 2 permits");
+        });
+    }
+
+    @Test
+    void aCycleThatTheEndOfAnotherOneFreesHasNoVictim() {
+        blocked("lock", "permit0", "permit1");
+        blocked("permit0", "lock");
+        Wait victim = blocked("permit1", "other");
+        blocked("other", "permit1");
+
+        assertThat(search()).extracting(Deadlock::victim).containsExactly(victim);
+    }
+
+    @Test
+    void oneStuckHolderOfSeveralKeepsAResource() {
+        blocked("shared", "free");
+        Wait victim = blocked("shared", "lock");
+        blocked("lock", "shared");
+
+        assertThat(search()).extracting(Deadlock::victim).containsExactly(victim);
+    }
+
+    @Test
+    void separateCyclesHaveOneVictimEach() {
+        blocked("behind", "a");
+        Wait first = blocked("a", "b");
+        Wait second = blocked("c", "d");
+        blocked("b", "a");
+        blocked("d", "c");
+
+        assertThat(search()).extracting(Deadlock::victim).containsExactlyInAnyOrder(first, second);
+    }
+
+    @Test
+    void aLongCycleIsFoundAndShownInPart() {
+        for (int i = 0; i < 10_000; i++) {
+            blocked("r" + i, "r" + (i + 1) % 10_000);
+        }
+
+        assertThat(search()).singleElement().asString().endsWith("; and 9990 more");
+    }
+
+    /** Earlier waits have earlier deadlines. */
+    private Wait blocked(String held, String... wanted) {
+        Wait wait = new Wait(
+                CALLER,
+                waits.size(),
+                waits.size(),
+                Arrays.stream(wanted).map(Resource::named).toList());
+        waits.add(wait);
+        holds.computeIfAbsent(Resource.named(held), first -> new ArrayList<>())
+                .add(new Hold(Resource.named(held), wait));
+        return wait;
+    }
+
+    private List<Deadlock> search() {
+        return DeadlockSearch.from(waits, resource -> holds.getOrDefault(resource, List.of()));
+    }
+}

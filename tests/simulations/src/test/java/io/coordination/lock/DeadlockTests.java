@@ -1,0 +1,298 @@
+package io.coordination.lock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.test.VirtualTime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Real threads block for locks. Time stands still, so no wait ends by its timeout. */
+@Timeout(60)
+@SuppressWarnings("try") // leases and frames are only closed
+class DeadlockTests {
+
+    private static final Resource A = account(0);
+    private static final Resource B = account(1);
+    private static final LockOptions OPTIONS = LockOptions.defaults();
+    private static final Duration LONG_WAIT = Duration.ofMillis(1500);
+
+    private final VirtualTime time = new VirtualTime();
+    private final DistributedLockManager locks =
+            new LockManagerBuilder().timeSource(time).scheduler(time).build();
+
+    @AfterEach
+    void close() {
+        locks.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 200})
+    void aCycleOfAnyLengthHasOneVictim(int length) throws Exception {
+        for (int round = 0; round < 400 / length; round++) {
+            CyclicBarrier all = new CyclicBarrier(length);
+            List<Caller> callers = IntStream.range(0, length)
+                    .mapToObj(i -> new Caller(
+                            "t" + i,
+                            () -> locks.call(account(i), OPTIONS, first -> {
+                                all.await();
+                                return take(account((i + 1) % length));
+                            })))
+                    .toList();
+
+            assertThat(callers.stream().map(Caller::outcome).filter(outcome -> !outcome.equals("done")))
+                    .singleElement()
+                    .isInstanceOf(LockDeadlockException.class);
+        }
+        assertThat(locks.locks()).isEmpty();
+    }
+
+    @Test
+    void theExceptionShowsTheCycleAndTheRemedy() throws Exception {
+        Object outcome = locks.call(B, OPTIONS, held -> {
+            Caller other = blocked("other", () -> locks.call(A, OPTIONS, first -> take(B)));
+            take(A);
+            return other.outcome();
+        });
+
+        assertThat(outcome).isInstanceOfSatisfying(LockNotAcquiredException.class, refused -> {
+            assertThat(refused.reason()).isEqualTo(LockNotAcquiredException.Reason.BUSY);
+            assertThat(refused.resource()).isEqualTo(B);
+            assertThat(refused)
+                    .hasMessageContaining(") holds " + B + " and waits for " + A + "; local/")
+                    .hasMessageContaining("(other) holds " + A + " and waits for " + B)
+                    .hasMessageContaining("Take the locks in one call");
+        });
+    }
+
+    @Test
+    void theCallerThatWouldTimeOutFirstIsTheVictim() throws Exception {
+        LockOptions brief = OPTIONS.withWaitAtMost(Duration.ofMillis(100));
+        Caller patient;
+        try (Lease lease = locks.acquire(B);
+                LeaseFrame frame = lease.enter()) {
+            patient = blocked("patient", () -> locks.call(A, OPTIONS, first -> take(B)));
+
+            assertThat(locks.tryAcquire(A, brief)).isEmpty();
+        }
+
+        assertThat(patient.outcome()).isEqualTo("done");
+    }
+
+    @Test
+    void aCallerThatOnlyQueuesBehindACycleIsNotRefused() throws Exception {
+        LockOptions brief = OPTIONS.withWaitAtMost(Duration.ofSeconds(1));
+        List<Caller> callers = new ArrayList<>();
+        locks.run(B, held -> {
+            callers.add(blocked("victim", () -> locks.call(A, OPTIONS, first -> take(B))));
+            callers.add(blocked(
+                    "behind", () -> locks.call(account(2), OPTIONS, first -> locks.call(A, brief, second -> "done"))));
+            take(A);
+        });
+
+        assertThat(callers.get(0).outcome()).isInstanceOf(LockDeadlockException.class);
+        assertThat(callers.get(1).outcome()).isEqualTo("done");
+    }
+
+    @Test
+    void callersThatKeepOneOrderAreNeverRefused() {
+        List<Caller> callers = IntStream.range(0, 8)
+                .mapToObj(i -> new Caller("t" + i, () -> {
+                    for (int n = 0; n < 500; n++) {
+                        int low = (i + n) % 3;
+                        locks.run(account(low), first -> take(account(low + 1)));
+                    }
+                    return "done";
+                }))
+                .toList();
+
+        assertThat(callers).extracting(Caller::outcome).containsOnly("done");
+    }
+
+    @Test
+    void aFrameOnAnotherThreadMakesThatThreadTheHolder() throws Exception {
+        Lease passed = locks.acquireAsync(A, OPTIONS).join();
+        Object outcome = locks.call(B, OPTIONS, held -> {
+            Caller other = blocked("other", () -> {
+                try (passed;
+                        LeaseFrame frame = passed.enter()) {
+                    return take(B);
+                }
+            });
+            take(A);
+            return other.outcome();
+        });
+
+        assertThat(outcome).isInstanceOf(LockDeadlockException.class);
+    }
+
+    @Test
+    void aCycleThroughHandlesWithoutFramesIsBrokenWhenItsWaitsAreLong() throws Exception {
+        CompletableFuture<Void> both = new CompletableFuture<>();
+        Caller first = blocked("first", () -> takeBare(A, both, B));
+        Caller second = blocked("second", () -> takeBare(B, both, A));
+        both.complete(null);
+        awaitWaiter(A, second);
+        awaitWaiter(B, first);
+
+        time.advance(LONG_WAIT.minusMillis(1));
+        assertThat(locks.locks()).extracting(LockStatus::waiting).containsExactly(1, 1);
+        time.advance(Duration.ofMillis(1));
+
+        assertThat(List.of(first.outcome(), second.outcome()))
+                .filteredOn(outcome -> !outcome.equals("done"))
+                .singleElement()
+                .isInstanceOf(LockDeadlockException.class);
+    }
+
+    @Test
+    void aThreadMayWaitForItsOwnHandleThatAnotherThreadCloses() throws Exception {
+        CompletableFuture<Lease> passed = new CompletableFuture<>();
+        Caller caller = blocked("caller", () -> {
+            passed.complete(locks.acquire(A));
+            return take(A);
+        });
+
+        time.advance(LONG_WAIT.multipliedBy(2));
+        passed.join().close();
+
+        assertThat(caller.outcome()).isEqualTo("done");
+    }
+
+    /** An annotated method that returns a stage leaves its lease like this. */
+    @Test
+    void aLeaseThatOutlivesItsFrameDoesNotBelongToTheThread() throws Exception {
+        Lease obstacle = locks.acquireAsync(account(2), OPTIONS).join();
+        assertNoDeadlock(lease -> {
+            try (LeaseFrame frame = lease.enter()) {
+                // The wait for the obstacle publishes the frame
+                Thread waiting = Thread.currentThread();
+                new Caller("remover", () -> {
+                    while (waiting.getState() != Thread.State.WAITING) {
+                        Thread.yield();
+                    }
+                    return obstacle.closeAndWait();
+                });
+                take(account(2));
+            }
+            return take(B);
+        });
+    }
+
+    @Test
+    void aFrameWhoseHandleWasClosedDoesNotHoldTheLease() throws Exception {
+        assertNoDeadlock(lease -> {
+            Lease inner = lease.reenter();
+            try (LeaseFrame frame = inner.enter()) {
+                inner.close();
+                return take(B);
+            }
+        });
+    }
+
+    /** One thread gets a handle on A, which the test closes, and then waits for B. The holder of B waits for A. */
+    private void assertNoDeadlock(LockedBody<String, Exception> thenTakesB) {
+        CompletableFuture<Lease> passed = new CompletableFuture<>();
+        CompletableFuture<Void> go = new CompletableFuture<>();
+        Caller first = blocked("first", () -> {
+            passed.complete(locks.acquire(A));
+            go.join();
+            return thenTakesB.run(passed.join());
+        });
+        Caller second = blocked("second", () -> locks.call(B, OPTIONS, held -> take(A)));
+        go.complete(null);
+        awaitWaiter(B, first);
+
+        time.advance(LONG_WAIT);
+        passed.join().close();
+
+        assertThat(List.of(first.outcome(), second.outcome())).containsOnly("done");
+    }
+
+    @Test
+    void aThreadThatHoldsNothingIsNotWatched() throws Exception {
+        Caller caller;
+        try (Lease held = locks.acquire(A)) {
+            caller = blocked("caller", () -> take(B) + take(A));
+            time.advance(LONG_WAIT);
+
+            assertThat(LockManagerBuilder.longWaitsOf(locks).orElseThrow().all())
+                    .isEmpty();
+        }
+        assertThat(caller.outcome()).isEqualTo("donedone");
+    }
+
+    private String take(Resource resource) throws InterruptedException {
+        return locks.call(resource, OPTIONS, lease -> "done");
+    }
+
+    private String takeBare(Resource first, CompletableFuture<Void> go, Resource second) throws InterruptedException {
+        try (Lease lease = locks.acquire(first)) {
+            go.join();
+            return take(second);
+        }
+    }
+
+    private void awaitWaiter(Resource resource, Caller caller) {
+        while (locks.status(resource).map(LockStatus::waiting).orElse(0) == 0 && !caller.task.isDone()) {
+            Thread.yield();
+        }
+        caller.awaitBlocked();
+    }
+
+    private static Resource account(int number) {
+        return Resource.of("account", Integer.toString(number));
+    }
+
+    private static Caller blocked(String name, Callable<Object> work) {
+        Caller caller = new Caller(name, work);
+        caller.awaitBlocked();
+        return caller;
+    }
+
+    private static final class Caller {
+        private final FutureTask<Object> task;
+        private final Thread thread;
+
+        Caller(String name, Callable<Object> work) {
+            task = new FutureTask<>(work);
+            thread = new Thread(task, name);
+            thread.setDaemon(true);
+            thread.start();
+        }
+
+        /** Waits until the thread is parked on a future, as it is while it waits for a lock. */
+        void awaitBlocked() {
+            while (!task.isDone()
+                    && !Optional.ofNullable(LockSupport.getBlocker(thread))
+                            .map(blocker -> blocker.getClass().getEnclosingClass() == CompletableFuture.class)
+                            .orElse(false)) {
+                Thread.yield();
+            }
+        }
+
+        /** The result or the exception. */
+        Object outcome() {
+            try {
+                return task.get();
+            } catch (ExecutionException failed) {
+                return failed.getCause();
+            } catch (InterruptedException interrupted) {
+                throw new IllegalStateException(interrupted);
+            }
+        }
+    }
+}
