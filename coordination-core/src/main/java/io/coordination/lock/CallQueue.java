@@ -229,7 +229,9 @@ final class CallQueue {
     }
 
     private static void tell(StoreCall call, Object answer, List<Reply> replies) {
-        boolean countsLate = answer instanceof AcquireAnswer.Granted || answer instanceof AcquireAnswer.PermitGranted || isOutcomeOfRenewal(answer);
+        boolean countsLate = answer instanceof AcquireAnswer.Granted
+                || answer instanceof AcquireAnswer.PermitGranted
+                || isOutcomeOfRenewal(answer);
         for (Caller caller : call.callers) {
             if (!caller.isAnswered || (countsLate && caller == call.latestCaller())) {
                 caller.isAnswered = true;

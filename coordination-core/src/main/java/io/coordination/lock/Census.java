@@ -27,7 +27,7 @@ final class Census {
         if (shuttingDown) {
             return Refusal.SHUT_DOWN;
         }
-        if (entries.get() >= maximumResources) {
+        if (!hasRoomForResource()) {
             return Refusal.FULL;
         }
         if (waiting.incrementAndGet() > maximumWaiting) {
@@ -35,6 +35,10 @@ final class Census {
             return Refusal.FULL;
         }
         return null;
+    }
+
+    boolean hasRoomForResource() {
+        return entries.get() < maximumResources;
     }
 
     void settled() {

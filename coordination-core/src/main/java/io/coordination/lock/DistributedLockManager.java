@@ -100,6 +100,11 @@ public interface DistributedLockManager extends AutoCloseable {
                 .findFirst();
     }
 
+    /** {@return the locks with several permits that this instance holds or waits for, in no particular order} */
+    default List<PermitStatus> permits() {
+        return List.of();
+    }
+
     /** {@return the holder of a resource in this instance, then its waiters in their order; so many at most} */
     default List<Acquisition> acquisitions(Resource resource, int most) {
         return List.of();

@@ -7,6 +7,22 @@ import org.jspecify.annotations.Nullable;
 /** An action that a step of a {@link ResourceLock} asks for. The actions for one resource are done in the order of the steps. */
 sealed interface Effect {
 
+    /** The waiter that it concerns; null for a call of the store. */
+    default @Nullable Waiter waiter() {
+        return null;
+    }
+
+    /** An effect that concerns the waiter of a grant. */
+    sealed interface OfGrant extends Effect {
+
+        Grant grant();
+
+        @Override
+        default Waiter waiter() {
+            return grant().waiter;
+        }
+    }
+
     record Ask(LeaseRequest request) implements Effect {}
 
     record Renew(LeaseRequest request) implements Effect {}
@@ -17,7 +33,7 @@ sealed interface Effect {
     /** Tell the callers that wait for a release whether the store has confirmed it. */
     record Confirm(CompletableFuture<Boolean> confirmation, boolean isReleased) implements Effect {}
 
-    record Give(Grant grant) implements Effect {}
+    record Give(Grant grant) implements OfGrant {}
 
     record Refuse(Waiter waiter, Refusal refusal, Moment at) implements Effect {}
 
@@ -28,10 +44,10 @@ sealed interface Effect {
     record GaveUp(Waiter waiter, Moment at) implements Effect {}
 
     /** Report that a renewal has failed, or was not answered: then there is no cause. */
-    record AtRisk(Grant grant, @Nullable Throwable cause) implements Effect {}
+    record AtRisk(Grant grant, @Nullable Throwable cause) implements OfGrant {}
 
-    record HeldLong(Grant grant) implements Effect {}
+    record HeldLong(Grant grant) implements OfGrant {}
 
     /** Report that a grant has ended, as its state says. */
-    record Ended(Grant grant) implements Effect {}
+    record Ended(Grant grant) implements OfGrant {}
 }

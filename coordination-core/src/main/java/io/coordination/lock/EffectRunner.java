@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,8 +41,11 @@ final class EffectRunner {
     }
 
     void run(Effect effect) {
+        if (Place.takes(effect)) {
+            return;
+        }
         if (effect instanceof Effect.Ask ask) {
-            ask(ask.request());
+            ask(ask.request(), answer -> answered(ask.request(), answer));
         } else if (effect instanceof Effect.Renew renew) {
             renew(renew.request());
         } else if (effect instanceof Effect.Release release) {
@@ -72,11 +76,11 @@ final class EffectRunner {
 
     // ---- the store
 
-    private void ask(LeaseRequest request) {
+    void ask(LeaseRequest request, Consumer<AcquireAnswer> reply) {
         try {
-            store.acquire(request, answer -> answered(request, answer));
+            store.acquire(request, reply);
         } catch (RuntimeException broken) {
-            answered(request, new AcquireAnswer.Unknown(broken));
+            reply.accept(new AcquireAnswer.Unknown(broken));
         }
     }
 

@@ -2,6 +2,7 @@ package io.coordination.lock;
 
 import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.InterruptibleThread;
+import io.coordination.runtime.RunningBody;
 import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
@@ -201,6 +202,8 @@ final class LeaseHandle implements Lease {
     /** Marks the calling thread as the holder, before it gets the handle. */
     void belongsToCallingThread() {
         closedOfThread = manager.frames.countHandle();
+        // A permit may be granted before its caller has begun to block
+        grant.waiter.thread = RunningBody.thread();
         grant.isBare = true;
     }
 

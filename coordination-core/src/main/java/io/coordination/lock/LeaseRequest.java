@@ -3,6 +3,7 @@ package io.coordination.lock;
 import io.coordination.time.Moment;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+
 /**
  * An attempt to obtain or renew a lease. All attempts of one acquisition have the same ticket. {@code sentAt} is on the clocks of the sender.
  *
@@ -11,7 +12,12 @@ import org.jspecify.annotations.Nullable;
  *     ignore it, and answer for {@code resource} as usual.
  */
 public record LeaseRequest(
-        Resource resource, Ticket ticket, Duration lease, Holder holder, Moment sentAt, @Nullable Permit permit) {
+        Resource resource,
+        Ticket ticket,
+        Duration lease,
+        Holder holder,
+        Moment sentAt,
+        @Nullable Permit permit) {
 
     public LeaseRequest(Resource resource, Ticket ticket, Duration lease, Holder holder, Moment sentAt) {
         this(resource, ticket, lease, holder, sentAt, null);

@@ -1,15 +1,15 @@
 package io.coordination.lock;
 
-import java.util.Optional;
-import java.util.function.Function;
 import io.coordination.time.HybridClock;
 import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**

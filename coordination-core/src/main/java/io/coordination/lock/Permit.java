@@ -1,6 +1,7 @@
 package io.coordination.lock;
 
 import java.util.Objects;
+
 /**
  * One of the permits of a lock. Each permit is a resource of its own, with its own lease and fencing tokens. Number zero is the lock itself, so a caller
  * that takes the lock without permits uses up one of them.
@@ -18,6 +19,15 @@ public record Permit(Resource lock, int number, int limit) {
         if (number < 0 || number >= limit) {
             throw new IllegalArgumentException(
                     "The number of a permit must be from 0 to " + (limit - 1) + ", but was " + number + ".");
+        }
+    }
+
+    static void requireRoomForNumbers(Resource lock, int limit) {
+        int room = Resource.LONGEST - (SEPARATOR + (limit - 1)).length();
+        if (lock.name().length() + lock.key().length() > room) {
+            throw new IllegalArgumentException("The name and the key of a lock with " + limit
+                    + " permits must have at most " + room + " characters together, but those of " + lock
+                    + " have more. Use a shorter key, such as an id.");
         }
     }
 

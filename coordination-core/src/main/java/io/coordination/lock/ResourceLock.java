@@ -51,15 +51,18 @@ final class ResourceLock {
     // ---- steps
 
     Waiter want(LockOptions options, Holder holder, Moment now) {
+        return want(new Waiter(resource, options, holder, tickets.next(now), now), now);
+    }
+
+    Waiter want(Waiter waiter, Moment now) {
         loseIfOver(now);
-        Waiter waiter = new Waiter(resource, options, holder, tickets.next(now), now);
         if (isShuttingDown) {
             effects.add(new Effect.Refuse(waiter, Refusal.SHUT_DOWN, now));
             return waiter;
         }
         long base = fastPath != null && isIdle() ? fastPath.tryAcquire(waiter, now) : 0;
         if (base != 0) {
-            give(waiter, new Tenure(waiter.ticket, options.lease(), base, now), now);
+            give(waiter, new Tenure(waiter.ticket, waiter.options.lease(), base, now), now);
             return waiter;
         }
         waiter.isNextToHolder = grant != null && waiters.queue.isEmpty();
@@ -88,6 +91,41 @@ final class ResourceLock {
                 passOn(grant.tenure, now);
             }
         }
+    }
+
+    /** Gives a lease that was requested elsewhere in this process to a waiter. Returns false, and releases the lease, if that is not possible. */
+    boolean adopt(LeaseRequest request, AcquireAnswer.Granted granted, Waiter waiter, Moment now) {
+        loseIfOver(now);
+        Tenure begun = Tenure.of(request, granted, now);
+        if (grant != null || begun.isOver(now)) {
+            withdraw(request, now);
+            return false;
+        }
+        give(waiter, begun, now);
+        refuse(waiters.take(Waiter::triesOnce), refusal(), now);
+        if (asking != null) {
+            releases.begin(asking.ticket, asking.lease, now);
+            asking = null;
+            // A released ticket is never used again.
+            waiters.queue.element().ticket = tickets.next(now);
+            waiters.queue.forEach(this::tell);
+        }
+        return true;
+    }
+
+    /** Gives an unused grant to another waiter. Returns false if it has ended. */
+    boolean reassign(Grant unused, Waiter waiter, Moment now) {
+        loseIfOver(now);
+        boolean isHeld = grant == unused && !unused.isOver();
+        if (isHeld) {
+            give(waiter, unused.tenure, now);
+        }
+        return isHeld;
+    }
+
+    /** Ends a request that this lock does not wait for. */
+    void withdraw(LeaseRequest request, Moment now) {
+        releases.begin(request.ticket(), request.lease(), now);
     }
 
     /** Ends a wait early, unless it has ended. */
@@ -120,16 +158,10 @@ final class ResourceLock {
         if (held == null || !held.tenure.ticket.equals(request.ticket())) {
             return;
         }
-        if (answer instanceof RenewAnswer.Renewed renewed) {
-            held.tenure.renewed(renewed, now);
-            if (!held.isOver()) {
-                held.atRisk(false);
-            }
-        } else if (answer instanceof RenewAnswer.NotHeld) {
+        if (answer instanceof RenewAnswer.NotHeld) {
             lose(held, LeaseLoss.Reason.TAKEN, now);
-        } else if (answer instanceof RenewAnswer.Unknown unknown && !held.tenure.countsFromAfter(request.sentAt())) {
-            held.tenure.renewalFailed();
-            atRisk(held, unknown.cause());
+        } else {
+            Renewals.answered(held, request, answer, now, effects);
         }
     }
 
@@ -239,8 +271,10 @@ final class ResourceLock {
         return releases.confirmation(ended.tenure.ticket);
     }
 
-    int waiting() {
-        return waiters.queue.size();
+    /** Why its waiters have no grant; null if the store has not answered yet. */
+    @Nullable
+    Refusal lastAnswer() {
+        return grant == null && (asking == null || !asking.wasAnswered()) ? null : refusal();
     }
 
     /** The holder in another process that the store has named last; null if that is not known. */
@@ -272,16 +306,15 @@ final class ResourceLock {
     private void onGranted(LeaseRequest request, AcquireAnswer.Granted granted, Moment now) {
         if (asking == null || !asking.ticket.equals(request.ticket())) {
             if (grant == null || !grant.tenure.ticket.equals(request.ticket())) {
-                releases.begin(request.ticket(), request.lease(), now);
+                withdraw(request, now);
             }
             return;
         }
         asking = null;
-        Tenure begun = new Tenure(request.ticket(), request.lease(), granted.tokenBase(), granted.countsFrom());
-        begun.noteOthers(granted.othersMayWait(), now);
+        Tenure begun = Tenure.of(request, granted, now);
         Waiter first = Objects.requireNonNull(waiters.queue.peek(), "a request has a waiter");
         if (begun.isOver(now)) {
-            releases.begin(request.ticket(), request.lease(), now);
+            withdraw(request, now);
             // A released ticket is never used again.
             first.ticket = tickets.next(now);
             asking = new StoreRequest(first);
@@ -335,30 +368,10 @@ final class ResourceLock {
     private void watch(Grant held, Moment now) {
         if (held.isOver() && held.keptUntil() <= now.nanos()) {
             passOn(held.tenure, now);
-            return;
-        }
-        if (!held.isOver() && held.heldUntil() <= now.nanos()) {
+        } else if (!held.isOver() && held.heldUntil() <= now.nanos()) {
             lose(held, LeaseLoss.Reason.MAXIMUM_HOLD, now);
-            return;
-        }
-        Tenure current = held.tenure;
-        if (held.waiter.options.renew() && current.renewalDue() <= now.nanos()) {
-            if (current.renewalLeaves(now)) {
-                atRisk(held, null);
-            }
-            effects.add(new Effect.Renew(
-                    new LeaseRequest(resource, current.ticket, current.lease, held.waiter.holder, now)));
-        }
-        if (!held.isOver() && !held.warnedOfLongHold && held.halfOfHold() <= now.nanos()) {
-            held.warnedOfLongHold = true;
-            effects.add(new Effect.HeldLong(held));
-        }
-    }
-
-    private void atRisk(Grant held, @Nullable Throwable cause) {
-        if (!held.isOver()) {
-            held.atRisk(true);
-            effects.add(new Effect.AtRisk(held, cause));
+        } else {
+            Renewals.tick(held, now, effects);
         }
     }
 

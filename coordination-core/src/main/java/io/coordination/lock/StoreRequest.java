@@ -109,13 +109,17 @@ final class StoreRequest {
         }
     }
 
+    boolean wasAnswered() {
+        return failure != null || busy != null;
+    }
+
     Refusal refusal() {
         return failure == null ? Refusal.busy(busy == null ? null : busy.holder()) : Refusal.storeUnavailable(failure);
     }
 
     /** For a waiter whose time is up. Without any answer it is not known whether the lock is busy. */
     Refusal refusalOutOfTime() {
-        return failure == null && busy == null && outstanding != null
+        return !wasAnswered() && outstanding != null
                 ? Refusal.storeUnavailable(new TimeoutException("no answer before the wait ended"))
                 : refusal();
     }

@@ -15,6 +15,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -169,13 +170,12 @@ final class Stripe {
         resources.forEach(resource -> stepIfPresent(resource, ResourceLock::shutDown));
     }
 
-    void lookAt(Resource resource, Consumer<ResourceLock> look) {
+    /** Returns null if this stripe has no lock for the resource. */
+    <T> @Nullable T read(Resource resource, Function<ResourceLock, @Nullable T> query) {
         enter();
         try {
             Entry entry = entries.get(resource);
-            if (entry != null) {
-                look.accept(entry.lock);
-            }
+            return entry == null ? null : query.apply(entry.lock);
         } finally {
             lock.unlock();
         }

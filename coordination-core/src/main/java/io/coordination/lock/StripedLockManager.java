@@ -8,9 +8,6 @@ import io.coordination.time.Moment;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +44,8 @@ final class StripedLockManager implements DistributedLockManager {
     private final Stripe[] stripes = new Stripe[STRIPES];
     private final ThreadFrames frames = new ThreadFrames();
     final BlockedHolders blockedHolders;
+    private final PermitQueues permits;
+    private final LockStatuses statuses;
     private final LeaseHandle.Manager forHandles;
     private final Stripe.Step<LockOptions, Waiter> want = this::want;
     private final ThreadLocal<@Nullable Holder> holders = new ThreadLocal<>();
@@ -67,9 +66,13 @@ final class StripedLockManager implements DistributedLockManager {
         this.forHandles = new LeaseHandle.Manager(
                 time, this::stripe, frames, new WorkListeners(from.workListeners, time), this::callback);
         this.alarm = new Alarm(scheduler, this::tick);
-        this.blockedHolders = new BlockedHolders(time, scheduler, this::grantOf);
+        this.blockedHolders =
+                new BlockedHolders(time, scheduler, resource -> stripe(resource).read(resource, ResourceLock::held));
         FastPath fastPath = store instanceof LocalLeaseStore local ? local.fastPath(time) : null;
         Arrays.setAll(stripes, i -> new Stripe(time, tickets, fastPath, runner::run, alarm, census));
+        this.permits = new PermitQueues(
+                new PermitQueues.Manager(time, scheduler, tickets, store, census, runner, this::stripe));
+        this.statuses = new LockStatuses(time, List.of(stripes), this::stripe, permits);
         this.wakeUps = from.wakeUps == null
                 ? null
                 : from.wakeUps.subscribe(resource -> stripe(resource).stepIfPresent(resource, ResourceLock::woken));
@@ -177,52 +180,22 @@ final class StripedLockManager implements DistributedLockManager {
 
     @Override
     public List<LockStatus> locks() {
-        List<LockStatus> all = new ArrayList<>();
-        for (Stripe stripe : stripes) {
-            stripe.forEach((resource, lock) -> addStatus(resource, lock, all));
-        }
-        return all;
+        return statuses.locks();
     }
 
     @Override
     public Optional<LockStatus> status(Resource resource) {
-        List<LockStatus> found = new ArrayList<>(1);
-        stripe(resource).lookAt(resource, lock -> addStatus(resource, lock, found));
-        return found.stream().findFirst();
+        return statuses.status(resource);
+    }
+
+    @Override
+    public List<PermitStatus> permits() {
+        return statuses.permitsInUse();
     }
 
     @Override
     public List<Acquisition> acquisitions(Resource resource, int most) {
-        List<Acquisition> found = new ArrayList<>();
-        stripe(resource).lookAt(resource, lock -> {
-            long now = time.nanos();
-            Grant grant = lock.held();
-            if (grant != null && !grant.isOver() && most > 0) {
-                found.add(new Acquisition(
-                        grant.waiter.holder,
-                        grant.waiter.thread,
-                        true,
-                        Duration.ofNanos(now - grant.grantedAt.nanos())));
-            }
-            lock.waiters.queue.stream()
-                    .limit(most - found.size())
-                    .forEach(each -> found.add(new Acquisition(
-                            each.holder, each.thread, false, Duration.ofNanos(now - each.since.nanos()))));
-        });
-        return found;
-    }
-
-    private void addStatus(Resource resource, ResourceLock lock, List<LockStatus> all) {
-        Grant grant = lock.held();
-        AcquireAnswer.Busy busy = lock.heldElsewhere();
-        if (grant != null || lock.waiting() > 0) {
-            all.add(new LockStatus(
-                    resource,
-                    grant == null ? null : held(grant, time.now()),
-                    lock.waiting(),
-                    busy == null ? null : busy.holder(),
-                    busy == null ? null : busy.elsewhere()));
-        }
+        return statuses.acquisitions(resource, most);
     }
 
     @Override
@@ -233,6 +206,7 @@ final class StripedLockManager implements DistributedLockManager {
     @Override
     public CompletableFuture<@Nullable Void> shutDown() {
         census.shutDown();
+        permits.shutDown();
         for (Stripe stripe : stripes) {
             stripe.shutDown();
         }
@@ -251,6 +225,7 @@ final class StripedLockManager implements DistributedLockManager {
             wakeUps.close();
         }
         alarm.close();
+        permits.close();
         blockedHolders.close();
         if (ownScheduler != null) {
             ownScheduler.close();
@@ -277,7 +252,7 @@ final class StripedLockManager implements DistributedLockManager {
             }
             frames.publish();
             try (var blocked =
-                    blockedHolders.add(waiter, List.of(waiter.resource), refusal -> refuse(waiter, refusal))) {
+                    blockedHolders.add(waiter, PermitQueues.wantedBy(waiter), refusal -> refuse(waiter, refusal))) {
                 return waiter.get();
             }
         } catch (InterruptedException interrupted) {
@@ -293,14 +268,20 @@ final class StripedLockManager implements DistributedLockManager {
         Objects.requireNonNull(wanted, "options");
         LockOptions options = wanted.lease().compareTo(longestLease) > 0 ? wanted.withLease(longestLease) : wanted;
 
-        Refusal refusal = census.admit();
-        if (refusal != null) {
-            Moment now = time.now();
-            Waiter turnedAway = new Waiter(resource, options, holder(), new Ticket(0, tickets.process()), now);
-            runner.turnAway(turnedAway, refusal, now);
-            return turnedAway;
+        if (options.permits() > 1) {
+            Permit.requireRoomForNumbers(resource, options.permits());
         }
-        return stripe(resource).step(resource, options, want);
+        Refusal refusal = census.admit();
+        if (refusal == null && options.permits() == 1) {
+            return stripe(resource).step(resource, options, want);
+        }
+        Waiter waiter = new Waiter(resource, options, holder(), new Ticket(0, tickets.process()), time.now());
+        if (refusal == null) {
+            permits.add(waiter);
+        } else {
+            runner.turnAway(waiter, refusal, waiter.since);
+        }
+        return waiter;
     }
 
     private Waiter want(ResourceLock lock, LockOptions options, Moment now) {
@@ -343,18 +324,19 @@ final class StripedLockManager implements DistributedLockManager {
     }
 
     private void giveUp(Waiter waiter) {
-        Resource resource = waiter.resource;
-        stripe(resource).stepIfPresent(resource, (lock, now) -> lock.giveUp(waiter, now));
+        if (waiter.options.permits() > 1) {
+            permits.giveUp(waiter);
+        } else {
+            stripe(waiter.resource).stepIfPresent(waiter.resource, (lock, now) -> lock.giveUp(waiter, now));
+        }
     }
 
     private void refuse(Waiter waiter, Refusal refusal) {
-        stripe(waiter.resource).stepIfPresent(waiter.resource, (lock, now) -> lock.refuse(waiter, refusal, now));
-    }
-
-    private @Nullable Grant grantOf(Resource resource) {
-        @Nullable Grant[] found = new Grant[1];
-        stripe(resource).lookAt(resource, lock -> found[0] = lock.held());
-        return found[0];
+        if (waiter.options.permits() > 1) {
+            permits.refuse(waiter, refusal);
+        } else {
+            stripe(waiter.resource).stepIfPresent(waiter.resource, (lock, now) -> lock.refuse(waiter, refusal, now));
+        }
     }
 
     private long tick() {
@@ -368,15 +350,5 @@ final class StripedLockManager implements DistributedLockManager {
     private Stripe stripe(Resource resource) {
         // Not by the low bits, which the map of a stripe needs to tell its resources apart
         return stripes[(resource.hashCode() * 0x9E3779B9 >>> 16) & STRIPES - 1];
-    }
-
-    private static LockStatus.Held held(Grant grant, Moment now) {
-        return new LockStatus.Held(
-                grant.waiter.holder,
-                grant.token(),
-                Instant.EPOCH.plus(grant.grantedAt.micros(), ChronoUnit.MICROS),
-                Duration.ofNanos(now.nanos() - grant.grantedAt.nanos()),
-                grant.tenure.remaining(now),
-                grant.state());
     }
 }

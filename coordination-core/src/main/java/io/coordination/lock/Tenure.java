@@ -34,6 +34,12 @@ final class Tenure {
         scheduleRenewal();
     }
 
+    static Tenure of(LeaseRequest request, AcquireAnswer.Granted granted, Moment now) {
+        Tenure begun = new Tenure(request.ticket(), request.lease(), granted.tokenBase(), granted.countsFrom());
+        begun.noteOthers(granted.othersMayWait(), now);
+        return begun;
+    }
+
     /** Whether the lease is over for its holder, by the faster of its two clocks. */
     boolean isOver(Moment now) {
         return now.nanosSince(countsFrom) >= authority();

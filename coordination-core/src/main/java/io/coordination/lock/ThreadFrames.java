@@ -35,7 +35,7 @@ final class ThreadFrames {
             frame.outer.inner = frame;
         }
         frames.innermost = frame;
-        frame.outerOfResource = frames.byResource.put(lease.resource(), frame);
+        frame.outerOfResource = frames.byResource.put(lease.grant().waiter.requested, frame);
         return frame;
     }
 
@@ -127,7 +127,7 @@ final class ThreadFrames {
             } else {
                 frames.innermost = outer;
             }
-            frames.byResource.computeIfPresent(lease.resource(), (same, innermost) -> {
+            frames.byResource.computeIfPresent(lease.grant().waiter.requested, (same, innermost) -> {
                 Frame left = innermost;
                 while (left != null && left.isClosed) {
                     left = left.outerOfResource;

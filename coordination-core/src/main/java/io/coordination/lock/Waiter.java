@@ -5,9 +5,13 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** One acquisition, and the future of its outcome. The ticket and {@code told} belong to the {@link ResourceLock} that made it. */
-final class Waiter extends CompletableFuture<Outcome> {
+sealed class Waiter extends CompletableFuture<Outcome> permits Place {
 
     final Resource resource;
+
+    /** The lock that the caller has named. It differs from the resource if the caller was given a permit. */
+    final Resource requested;
+
     final LockOptions options;
     final Holder holder;
     final Moment since;
@@ -25,7 +29,20 @@ final class Waiter extends CompletableFuture<Outcome> {
     Thread thread;
 
     Waiter(Resource resource, LockOptions options, Holder holder, Ticket ticket, Moment since) {
+        this(resource, resource, options, holder, ticket, since);
+    }
+
+    /** A caller as the holder of one permit. */
+    Waiter(Waiter caller, Resource permit) {
+        this(permit, caller.resource, caller.options, caller.holder, caller.ticket, caller.since);
+        this.told = caller.told;
+        this.thread = caller.thread;
+    }
+
+    private Waiter(
+            Resource resource, Resource requested, LockOptions options, Holder holder, Ticket ticket, Moment since) {
         this.resource = resource;
+        this.requested = requested;
         this.options = options;
         this.holder = holder;
         this.ticket = ticket;

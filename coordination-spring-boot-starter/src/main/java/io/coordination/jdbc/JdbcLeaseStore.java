@@ -166,7 +166,8 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
         if (awaited.isEmpty()) {
             return List.of();
         }
-        Map<Resource, LeaseRow> rows = unwrapped(() -> database.run(jdbc -> protocol(jdbc).rows().readLocks(jdbc, awaited)));
+        Map<Resource, LeaseRow> rows =
+                unwrapped(() -> database.run(jdbc -> protocol(jdbc).rows().readLocks(jdbc, awaited)));
         rows.values().removeIf(row -> !row.isHeld());
         return awaited.stream().filter(resource -> !rows.containsKey(resource)).toList();
     }

@@ -125,8 +125,9 @@ final class LeaseProtocol {
             waiters.remove(jdbc, withdrawn);
             rows.markQueuesChanged(jdbc, withdrawn.stream().map(Waiter::lock).toList());
         }
-        List<String> tickets =
-                byId.values().stream().map(release -> release.ticket().toString()).toList();
+        List<String> tickets = byId.values().stream()
+                .map(release -> release.ticket().toString())
+                .toList();
         boolean isDone = rows.releaseUnwanted(jdbc, List.copyOf(byId.keySet()), tickets) == releases.size();
         for (int attempt = 0; !isDone; attempt++) {
             if (attempt == HAND_OVER_ATTEMPTS) {

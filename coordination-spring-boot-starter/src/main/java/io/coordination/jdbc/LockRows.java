@@ -1,23 +1,23 @@
 package io.coordination.jdbc;
 
-import io.coordination.lock.LeaseBatches;
-import io.coordination.lock.Permit;
-import java.util.HashMap;
-import java.util.Objects;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import io.coordination.jdbc.Dialect.Commit;
+import io.coordination.lock.LeaseBatches;
 import io.coordination.lock.LeaseRequest;
+import io.coordination.lock.Permit;
 import io.coordination.lock.Resource;
 import io.coordination.lock.Ticket;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcOperations;
 
 /** The statements on the rows of locks. Each takes any number of rows, and is committed alone: a paused process must hold no row. */
@@ -66,14 +66,18 @@ final class LockRows {
     }
 
     /** As {@link Dialect#searchPermits}. */
-    @Nullable List<PermitSearch.Found> searchPermits(JdbcOperations jdbc, List<LeaseRequest> searches) {
-        return dialect.searchPermits(jdbc, rules, searches.stream().map(this::start).toList());
+    @Nullable
+    List<PermitSearch.Found> searchPermits(JdbcOperations jdbc, List<LeaseRequest> searches) {
+        return dialect.searchPermits(
+                jdbc, rules, searches.stream().map(this::start).toList());
     }
 
     private PermitSearch.Start start(LeaseRequest search) {
         Permit first = Objects.requireNonNull(search.permit());
         return new PermitSearch.Start(
-                first, claim(search.only(first.withNumber(0))), format.beginningOfId(first.lock().name()));
+                first,
+                claim(search.only(first.withNumber(0))),
+                format.beginningOfId(first.lock().name()));
     }
 
     /** Passes a lease on to another ticket of its process. Returns whether the released ticket held it, and no other waited. */
@@ -123,7 +127,9 @@ final class LockRows {
 
     private Sql heldBy(List<String> ids, List<String> tickets) {
         // Paired, because one ticket may hold one permit of a lock and wait for another
-        List<String> pairs = IntStream.range(0, ids.size()).mapToObj(i -> ids.get(i) + tickets.get(i)).toList();
+        List<String> pairs = IntStream.range(0, ids.size())
+                .mapToObj(i -> ids.get(i) + tickets.get(i))
+                .toList();
         return new Sql(" where ").add(dialect.in("id", ids)).add(" and ").add(dialect.in("concat(id, owner)", pairs));
     }
 
@@ -186,8 +192,9 @@ final class LockRows {
     Map<Resource, LeaseRow> readLocks(JdbcOperations jdbc, List<Resource> locks) {
         Map<Resource, LeaseRow> found = new HashMap<>();
         for (int from = 0; from < locks.size(); from += LeaseBatches.MAXIMUM_SIZE) {
-            Map<String, Resource> byId = locks.subList(from, Math.min(locks.size(), from + LeaseBatches.MAXIMUM_SIZE)).stream()
-                    .collect(Collectors.toMap(this::id, Function.identity(), (one, same) -> one));
+            Map<String, Resource> byId =
+                    locks.subList(from, Math.min(locks.size(), from + LeaseBatches.MAXIMUM_SIZE)).stream()
+                            .collect(Collectors.toMap(this::id, Function.identity(), (one, same) -> one));
             read(jdbc, List.copyOf(byId.keySet())).forEach((id, row) -> found.put(byId.get(id), row));
         }
         return found;

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcOperations;
+
 /**
  * Answers a batch of acquisitions in which some {@linkplain LeaseRequest#permit() search for a permit}. PostgreSQL finds and takes permits in one
  * statement. Other databases read the rows of the permits first. A search that loses its permit to another one begins again.
@@ -50,17 +51,24 @@ record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<String> wak
     record Found(int search, int number, long tokenBase, boolean needsTakeRules) {}
 
     List<AcquireAnswer> acquire(List<LeaseRequest> requests) {
-        List<LeaseRequest> plain = requests.stream().filter(request -> request.permit() == null).toList();
+        List<LeaseRequest> plain =
+                requests.stream().filter(request -> request.permit() == null).toList();
         if (plain.size() == requests.size()) {
             return protocol.acquire(jdbc, requests, wakeUps);
         }
         Map<LeaseRequest, AcquireAnswer> answers = take(plain);
         for (int attempt = 0; attempt < ATTEMPTS && answers.size() < requests.size(); attempt++) {
-            search(requests.stream().filter(request -> !answers.containsKey(request)).toList(), answers);
+            search(
+                    requests.stream()
+                            .filter(request -> !answers.containsKey(request))
+                            .toList(),
+                    answers);
         }
         // The manager goes on with other permits
         AcquireAnswer unlucky = new AcquireAnswer.Busy(Duration.ZERO, null);
-        return requests.stream().map(request -> answers.getOrDefault(request, unlucky)).toList();
+        return requests.stream()
+                .map(request -> answers.getOrDefault(request, unlucky))
+                .toList();
     }
 
     private void search(List<LeaseRequest> searches, Map<LeaseRequest, AcquireAnswer> answers) {
@@ -73,7 +81,10 @@ record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<String> wak
             Permit permit = first(search).withNumber(found.number);
             answers.remove(search);
             if (found.tokenBase != 0) {
-                answers.put(search, new AcquireAnswer.PermitGranted(permit, protocol.grantedWithoutWaiters(search, found.tokenBase)));
+                answers.put(
+                        search,
+                        new AcquireAnswer.PermitGranted(
+                                permit, protocol.grantedWithoutWaiters(search, found.tokenBase)));
             } else if (found.needsTakeRules && chosen.add(permit.resource())) {
                 toTake.put(permit, search);
             }
@@ -123,7 +134,8 @@ record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<String> wak
             open.removeIf(i -> {
                 LeaseRequest search = searches.get(i);
                 Optional<Permit> available = permits(first(search), reach)
-                        .filter(permit -> isAvailable(rows.get(permit.resource()), search) && chosen.add(permit.resource()))
+                        .filter(permit ->
+                                isAvailable(rows.get(permit.resource()), search) && chosen.add(permit.resource()))
                         .findFirst();
                 available.ifPresent(permit -> found.add(new Found(i, permit.number(), 0, true)));
                 return available.isPresent() || first(search).limit() <= reach;

@@ -1,10 +1,10 @@
 package io.coordination.jdbc;
 
+import io.coordination.jdbc.Dialect.Commit;
 import io.coordination.lock.Permit;
 import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
-import io.coordination.jdbc.Dialect.Commit;
 import java.sql.PreparedStatement;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -146,7 +146,9 @@ record PostgresDialect() implements Dialect {
                         LeaseRow.RESERVATION,
                         LOCK_TIMEOUT),
                 texts(searches, start -> hex.formatHex(start.beginningOfId())),
-                texts(searches, start -> hex.formatHex(start.first().lock().key().getBytes(StandardCharsets.UTF_8))),
+                texts(
+                        searches,
+                        start -> hex.formatHex(start.first().lock().key().getBytes(StandardCharsets.UTF_8))),
                 texts(claims, Claim::name),
                 texts(claims, Claim::key),
                 texts(claims, Claim::owner),
@@ -158,7 +160,8 @@ record PostgresDialect() implements Dialect {
         return query(
                 jdbc,
                 search,
-                (row, index) -> new PermitSearch.Found(row.getInt(1) - 1, row.getInt(2), row.getLong(3), row.getBoolean(4)));
+                (row, index) ->
+                        new PermitSearch.Found(row.getInt(1) - 1, row.getInt(2), row.getLong(3), row.getBoolean(4)));
     }
 
     private static <T> String[] texts(List<T> items, Function<T, String> text) {

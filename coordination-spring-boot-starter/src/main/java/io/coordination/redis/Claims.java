@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+
 /** The arguments and the answers of {@code acquire.lua} and {@code permit.lua}. */
 final class Claims {
 

@@ -1,10 +1,10 @@
 package io.coordination.redis;
 
-import io.coordination.lock.Permit;
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.LeaseBatches;
 import io.coordination.lock.LeaseRelease;
 import io.coordination.lock.LeaseRequest;
+import io.coordination.lock.Permit;
 import io.coordination.lock.ReleaseAnswer;
 import io.coordination.lock.RenewAnswer;
 import io.coordination.lock.Resource;
@@ -90,8 +90,10 @@ final class LeaseScripts implements LeaseBatches {
         if (first == null || !(answer instanceof AcquireAnswer.NoFreePermit)) {
             return CompletableFuture.completedFuture(answer);
         }
-        List<Permit> others = IntStream.range(1, first.limit()).mapToObj(first::plus).toList();
-        List<CompletableFuture<Boolean>> areFree = areFree(others.stream().map(Permit::resource).toList());
+        List<Permit> others =
+                IntStream.range(1, first.limit()).mapToObj(first::plus).toList();
+        List<CompletableFuture<Boolean>> areFree =
+                areFree(others.stream().map(Permit::resource).toList());
         CompletableFuture<AcquireAnswer> result = CompletableFuture.completedFuture(answer);
         for (int i = 0; i < others.size(); i++) {
             Permit other = others.get(i);
@@ -99,7 +101,8 @@ final class LeaseScripts implements LeaseBatches {
             result = result.thenCompose(before -> before instanceof AcquireAnswer.PermitGranted
                     ? CompletableFuture.completedFuture(before)
                     : isFree.thenCompose(free -> free
-                            ? take(SEARCH, List.of(beginningAt(other, request)), Claims::searchOfOneKey).get(0)
+                            ? take(SEARCH, List.of(beginningAt(other, request)), Claims::searchOfOneKey)
+                                    .get(0)
                             : CompletableFuture.completedFuture(before)));
         }
         return result;
@@ -117,7 +120,9 @@ final class LeaseScripts implements LeaseBatches {
         List<LeaseRelease> releases = new ArrayList<>();
         for (int i = 0; i < requests.size(); i++) {
             LeaseRequest request = requests.get(i);
-            Resource granted = answers.get(i).handle((answer, failure) -> granted(request, answer)).join();
+            Resource granted = answers.get(i)
+                    .handle((answer, failure) -> granted(request, answer))
+                    .join();
             if (granted != null) {
                 releases.add(new LeaseRelease(granted, request.ticket()));
                 rest.set(
@@ -196,7 +201,10 @@ final class LeaseScripts implements LeaseBatches {
     private List<CompletableFuture<Boolean>> areFree(List<Resource> locks) {
         List<Invocation> invocations = invocations(locks, Function.identity(), resource -> List.of());
         return answers(
-                locks, invocations, run(connections.calls(), FREE, invocations), (resource, answer) -> answer.equals(1L));
+                locks,
+                invocations,
+                run(connections.calls(), FREE, invocations),
+                (resource, answer) -> answer.equals(1L));
     }
 
     /** Fails if Redis does not answer, and needs no other rights than locks. */

@@ -82,7 +82,7 @@ class AskingTests extends LockScript {
         assertThat(theOnly(Effect.Refuse.class).refusal().reason())
                 .isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE);
         assertThat(all(Effect.Give.class)).isEmpty();
-        assertThat(lock.waiting()).isZero();
+        assertThat(lock.waiters.queue).isEmpty();
     }
 
     @Test
@@ -110,7 +110,7 @@ class AskingTests extends LockScript {
         lock.tick(now());
 
         assertThat(theOnly(Effect.Refuse.class).waiter()).isSameAs(impatient);
-        assertThat(lock.waiting()).isEqualTo(1);
+        assertThat(lock.waiters.queue).hasSize(1);
     }
 
     @Test

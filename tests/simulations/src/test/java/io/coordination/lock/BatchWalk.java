@@ -155,7 +155,7 @@ final class BatchWalk {
         }
 
         void want(Resource seat) {
-            if (locks.get(seat).waiting() < 2) {
+            if (locks.get(seat).waiters.queue.size() < 2) {
                 locks.get(seat).want(fails(4) ? OPTIONS.withWaitAtMost(Duration.ZERO) : OPTIONS, holder, now());
                 drain();
             }

@@ -84,7 +84,7 @@ class LockWalkTests {
                 new Mutation(
                         "the lease counts from the receipt of the grant",
                         OVERLAP,
-                        Mutant.of(ResourceLock.class, "granted.countsFrom()", "now")),
+                        Mutant.of(Tenure.class, "granted.countsFrom()", "now")),
                 new Mutation(
                         "a renewal that comes after the deadline revives the lease",
                         ".*was revived.*",

@@ -218,6 +218,6 @@ class ResourceLockTests extends LockScript {
         effects.clear();
         lock.want(OPTIONS.withWaitAtMost(Duration.ZERO), HOLDER, now());
         assertThat(theOnly(Effect.Refuse.class).refusal().holder()).isEqualTo(HOLDER.toString());
-        assertThat(lock.waiting()).isZero();
+        assertThat(lock.waiters.queue).isEmpty();
     }
 }

@@ -1,0 +1,113 @@
+package io.coordination.lock;
+
+import io.coordination.time.Moment;
+import io.coordination.time.TimeSource;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads what a manager holds and waits for. A held permit has a status of its own, and the callers that wait for any permit are those of its lock. */
+record LockStatuses(TimeSource time, List<Stripe> all, Function<Resource, Stripe> stripes, PermitQueues permits) {
+
+    List<LockStatus> locks() {
+        Map<Resource, LockStatus> found = new HashMap<>();
+        all.forEach(stripe -> stripe.forEach((resource, lock) -> found.put(resource, status(resource, lock))));
+        permits.locks().forEach(lock -> found.put(lock, withCallersForPermits(lock, found.get(lock))));
+        return found.values().stream().filter(LockStatuses::isInUse).collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    Optional<LockStatus> status(Resource resource) {
+        LockStatus status = stripes.apply(resource).read(resource, lock -> status(resource, lock));
+        return Optional.of(withCallersForPermits(resource, status)).filter(LockStatuses::isInUse);
+    }
+
+    List<Acquisition> acquisitions(Resource resource, int maximum) {
+        List<Acquisition> found = new ArrayList<>();
+        long now = time.nanos();
+        Function<Waiter, Acquisition> waiting = each -> new Acquisition(
+                each.holder, each.thread, false, Duration.ofNanos(Math.max(0, now - each.since.nanos())));
+        Object unused = stripes.apply(resource).read(resource, lock -> {
+            Grant grant = lock.held();
+            if (grant != null && !grant.isOver() && maximum > 0) {
+                Duration held = Duration.ofNanos(Math.max(0, now - grant.grantedAt.nanos()));
+                found.add(new Acquisition(grant.waiter.holder, grant.waiter.thread, true, held));
+            }
+            return found.addAll(
+                    callers(lock).limit(maximum - found.size()).map(waiting).toList());
+        });
+        found.addAll(permits.callers(resource).stream()
+                .limit(maximum - found.size())
+                .map(waiting)
+                .toList());
+        return found;
+    }
+
+    List<PermitStatus> permitsInUse() {
+        Map<Resource, PermitStatus> found = new HashMap<>();
+        all.forEach(stripe -> stripe.forEach((resource, lock) -> {
+            Grant grant = lock.held();
+            if (grant != null && grant.waiter.options.permits() > 1 && !(grant.waiter instanceof Place)) {
+                count(grant.waiter, 1, 0, found);
+            }
+        }));
+        permits.locks().forEach(lock -> permits.callers(lock).forEach(caller -> count(caller, 0, 1, found)));
+        return List.copyOf(found.values());
+    }
+
+    private static void count(Waiter caller, int held, int waiting, Map<Resource, PermitStatus> found) {
+        found.merge(
+                caller.requested,
+                new PermitStatus(caller.requested, caller.options.permits(), held, waiting),
+                (before, added) -> new PermitStatus(
+                        before.lock(),
+                        Math.max(before.limit(), added.limit()),
+                        before.held() + held,
+                        before.waiting() + waiting));
+    }
+
+    private LockStatus status(Resource resource, ResourceLock lock) {
+        Grant grant = lock.held();
+        AcquireAnswer.Busy busy = lock.heldElsewhere();
+        return new LockStatus(
+                resource,
+                grant == null || grant.waiter instanceof Place ? null : held(grant, time.now()),
+                (int) callers(lock).count(),
+                busy == null ? null : busy.holder(),
+                busy == null ? null : busy.elsewhere());
+    }
+
+    private LockStatus withCallersForPermits(Resource lock, @Nullable LockStatus status) {
+        int callers = permits.callers(lock).size();
+        return status == null
+                ? new LockStatus(lock, null, callers, null)
+                : new LockStatus(
+                        lock, status.held(), status.waiting() + callers, status.heldElsewhere(), status.elsewhere());
+    }
+
+    private static Stream<Waiter> callers(ResourceLock lock) {
+        return lock.waiters.queue.stream().filter(waiter -> !(waiter instanceof Place));
+    }
+
+    private static boolean isInUse(LockStatus status) {
+        return status.held() != null || status.waiting() > 0;
+    }
+
+    private static LockStatus.Held held(Grant grant, Moment now) {
+        return new LockStatus.Held(
+                grant.waiter.holder,
+                grant.token(),
+                Instant.EPOCH.plus(grant.grantedAt.micros(), ChronoUnit.MICROS),
+                Duration.ofNanos(now.nanos() - grant.grantedAt.nanos()),
+                grant.tenure.remaining(now),
+                grant.state());
+    }
+}

@@ -1,0 +1,224 @@
+package io.coordination.lock;
+
+import io.coordination.runtime.Stepper;
+import io.coordination.time.Moment;
+import io.coordination.time.Scheduler;
+import io.coordination.time.TimeSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the {@link PermitQueue} of each lock whose permits this process waits for. Safe for any thread. The lock of a queue is taken before that of a stripe. */
+@SuppressWarnings("FutureReturnValueIgnored") // the stages only take steps, whose failures are logged
+final class PermitQueues {
+
+    /** The parts of a manager that its queues use. */
+    record Manager(
+            TimeSource time,
+            Scheduler scheduler,
+            Tickets tickets,
+            LeaseStore store,
+            Census census,
+            EffectRunner runner,
+            Function<Resource, Stripe> stripes) {}
+
+    private final Manager manager;
+    private final Map<Resource, Running> queues = new ConcurrentHashMap<>();
+
+    PermitQueues(Manager manager) {
+        this.manager = manager;
+    }
+
+    /** The resources of all permits that a caller can get. */
+    static List<Resource> wantedBy(Waiter caller) {
+        int limit = caller.options.permits();
+        return IntStream.range(0, limit)
+                .mapToObj(number -> new Permit(caller.resource, number, limit).resource())
+                .toList();
+    }
+
+    /** Queues a caller that the census has admitted. */
+    void add(Waiter caller) {
+        boolean isAdded = false;
+        while (!isAdded) {
+            isAdded = queues.computeIfAbsent(caller.resource, Running::new).add(caller);
+        }
+    }
+
+    /** The caller does not wait any more, and has no handle on a grant that may have come meanwhile. */
+    void giveUp(Waiter caller) {
+        stepIfPresent(caller.resource, (queue, now) -> queue.giveUp(caller, now));
+        caller.thenAccept(outcome -> {
+            if (outcome instanceof Grant grant) {
+                giveBack(grant.waiter);
+            }
+        });
+    }
+
+    void refuse(Waiter caller, Refusal refusal) {
+        stepIfPresent(caller.resource, (queue, now) -> queue.refuse(caller, refusal, now));
+    }
+
+    void shutDown() {
+        queues.values().forEach(running -> running.step((queue, now) -> queue.refuseAll(Refusal.SHUT_DOWN, now)));
+    }
+
+    void close() {
+        queues.values().forEach(running -> running.stepper.close());
+    }
+
+    Set<Resource> locks() {
+        return Set.copyOf(queues.keySet());
+    }
+
+    /** In their order. */
+    List<Waiter> callers(Resource lock) {
+        Running running = queues.get(lock);
+        return running == null ? List.of() : running.stepper.take(nanos -> List.copyOf(running.queue.callers.queue));
+    }
+
+    private void stepIfPresent(Resource lock, BiConsumer<PermitQueue, Moment> step) {
+        Running running = queues.get(lock);
+        if (running != null) {
+            running.step(step);
+        }
+    }
+
+    private void giveBack(Waiter waiter) {
+        manager.stripes.apply(waiter.resource).stepIfPresent(waiter.resource, (lock, now) -> lock.giveUp(waiter, now));
+    }
+
+    private void stepLock(Resource permit, BiConsumer<ResourceLock, Moment> step) {
+        manager.stripes.apply(permit).step(permit, (lock, now) -> {
+            step.accept(lock, now);
+            return lock;
+        });
+    }
+
+    /** One queue, from its first caller until it is idle. Late answers of the store still reach it afterwards. */
+    private final class Running implements PermitQueue.View, PermitQueue.Outlet {
+
+        private final Resource lock;
+        private final PermitQueue queue;
+        private final Stepper stepper;
+        private boolean hasCallers;
+        private boolean hasEnded;
+
+        Running(Resource lock) {
+            this.lock = lock;
+            this.queue = new PermitQueue(lock, manager.tickets, this, this);
+            this.stepper = new Stepper(manager.time, manager.scheduler, nanos -> settle());
+            manager.census.entryAdded();
+        }
+
+        /** Returns false if this queue has ended. */
+        boolean add(Waiter caller) {
+            return stepper.take(nanos -> {
+                if (!hasEnded) {
+                    Moment now = manager.time.now();
+                    hasCallers = true;
+                    queue.add(caller, now);
+                    if (manager.census.isShuttingDown()) {
+                        // Admitted just before; the sweep over the queues may have passed here already.
+                        queue.refuseAll(Refusal.SHUT_DOWN, now);
+                    }
+                }
+                return !hasEnded;
+            });
+        }
+
+        void step(BiConsumer<PermitQueue, Moment> step) {
+            stepper.act(nanos -> step.accept(queue, manager.time.now()));
+        }
+
+        private long settle() {
+            long due = queue.settle(manager.time.now());
+            if (hasCallers && !hasEnded && queue.isIdle()) {
+                hasEnded = true;
+                queues.remove(lock, this);
+                stepper.afterwards(stepper::close);
+                stepper.afterwards(manager.census::entryRemoved);
+            }
+            return due;
+        }
+
+        @Override
+        public boolean seemsFree(Permit permit) {
+            Resource resource = permit.resource();
+            Boolean isHeld = manager.stripes.apply(resource).read(resource, each -> each.held() != null);
+            return !Boolean.TRUE.equals(isHeld) && manager.store.seemsFree(resource);
+        }
+
+        @Override
+        public @Nullable Refusal lastAnswer(Place place) {
+            return manager.stripes.apply(place.resource).read(place.resource, ResourceLock::lastAnswer);
+        }
+
+        @Override
+        public void search(LeaseRequest request) {
+            Consumer<AcquireAnswer> reply = answer -> step((same, now) -> queue.searchAnswered(request, answer));
+            stepper.afterwards(() -> manager.runner.ask(request, reply));
+        }
+
+        @Override
+        public void adopt(LeaseRequest request, AcquireAnswer.Granted granted, Waiter caller) {
+            serve(caller, request.resource(), (permit, holder, now) -> permit.adopt(request, granted, holder, now));
+        }
+
+        @Override
+        public void reassign(Grant ofPlace, Waiter caller) {
+            serve(caller, ofPlace.waiter.resource, (permit, holder, now) -> permit.reassign(ofPlace, holder, now));
+        }
+
+        /** If the lease has ended meanwhile, the caller queues again. */
+        private void serve(Waiter caller, Resource permit, Stripe.Step<Waiter, Boolean> give) {
+            Waiter holder = new Waiter(caller, permit);
+            holder.thenAccept(caller::complete);
+            stepper.afterwards(() -> {
+                if (!manager.stripes.apply(permit).step(permit, holder, give)) {
+                    PermitQueues.this.add(caller);
+                }
+            });
+        }
+
+        @Override
+        public void withdraw(LeaseRequest request) {
+            stepper.afterwards(() -> stepLock(request.resource(), (permit, now) -> permit.withdraw(request, now)));
+        }
+
+        @Override
+        public void forward(LeaseRequest request, AcquireAnswer answer) {
+            stepper.afterwards(
+                    () -> stepLock(request.resource(), (permit, now) -> permit.answered(request, answer, now)));
+        }
+
+        @Override
+        public void join(Place place) {
+            place.firstAnswer.thenRun(() -> step((same, now) -> queue.placeAnswered(place)));
+            place.thenAccept(outcome -> step((same, now) -> queue.placeEnded(place, outcome, now)));
+            stepper.afterwards(() -> {
+                if (manager.census.hasRoomForResource()) {
+                    stepLock(place.resource, (permit, now) -> permit.want(place, now));
+                } else {
+                    place.complete(Refusal.FULL);
+                }
+            });
+        }
+
+        @Override
+        public void leave(Place place) {
+            stepper.afterwards(() -> giveBack(place));
+        }
+
+        @Override
+        public void report(Effect effect) {
+            stepper.afterwards(() -> manager.runner.run(effect));
+        }
+    }
+}

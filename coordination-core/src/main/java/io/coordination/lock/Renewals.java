@@ -1,0 +1,45 @@
+package io.coordination.lock;
+
+import io.coordination.time.Moment;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/** The rules by which a {@link ResourceLock} renews the lease of a grant, and warns of risks to it. */
+final class Renewals {
+
+    private Renewals() {}
+
+    static void tick(Grant held, Moment now, Queue<Effect> effects) {
+        Tenure current = held.tenure;
+        if (held.waiter.options.renew() && current.renewalDue() <= now.nanos()) {
+            if (current.renewalLeaves(now)) {
+                atRisk(held, null, effects);
+            }
+            effects.add(new Effect.Renew(
+                    new LeaseRequest(held.waiter.resource, current.ticket, current.lease, held.waiter.holder, now)));
+        }
+        if (!held.isOver() && !held.warnedOfLongHold && held.halfOfHold() <= now.nanos()) {
+            held.warnedOfLongHold = true;
+            effects.add(new Effect.HeldLong(held));
+        }
+    }
+
+    static void answered(Grant held, LeaseRequest request, RenewAnswer answer, Moment now, Queue<Effect> effects) {
+        if (answer instanceof RenewAnswer.Renewed renewed) {
+            held.tenure.renewed(renewed, now);
+            if (!held.isOver()) {
+                held.atRisk(false);
+            }
+        } else if (answer instanceof RenewAnswer.Unknown unknown && !held.tenure.countsFromAfter(request.sentAt())) {
+            held.tenure.renewalFailed();
+            atRisk(held, unknown.cause(), effects);
+        }
+    }
+
+    private static void atRisk(Grant held, @Nullable Throwable cause, Queue<Effect> effects) {
+        if (!held.isOver()) {
+            held.atRisk(true);
+            effects.add(new Effect.AtRisk(held, cause));
+        }
+    }
+}
