@@ -15,6 +15,7 @@ import io.coordination.benchmarks.report.Page;
 import io.coordination.benchmarks.report.Suite;
 import io.coordination.benchmarks.startup.StartUp;
 import io.coordination.benchmarks.state.StateSuite;
+import io.coordination.benchmarks.stores.PermitsSuite;
 import io.coordination.benchmarks.stores.Selection;
 import io.coordination.benchmarks.stores.StoresSuite;
 import java.nio.file.Path;
@@ -68,6 +69,7 @@ public final class Benchmarks {
         all.put("startup", () -> StartUp.measure(5 * rounds));
         all.put("peers", () -> new PeersSuite(rounds, iteration).run());
         all.put("stores", () -> new StoresSuite(rounds, iteration, selection).run());
+        all.put("permits", () -> new PermitsSuite(rounds, iteration).run());
         all.put("messages", () -> new MessagesSuite(rounds, iteration).run());
         all.put("copies", () -> new CopiesSuite().run());
         all.put("browsers", () -> new BrowsersSuite(rounds).run());

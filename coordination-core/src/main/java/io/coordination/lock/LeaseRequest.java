@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param permit null, unless any free permit of a lock will do. It is then the permit that {@code resource} stands for, where the store may begin a
  *     search: it answers {@link AcquireAnswer.PermitGranted} or {@link AcquireAnswer.NoFreePermit}, and the ticket joins no queue. A store may also
- *     ignore it, and answer for {@code resource} as usual.
+ *     ignore it, and answer for {@code resource} as usual. If a search is repeated and obtains a second permit, that one is left to expire.
  */
 public record LeaseRequest(
         Resource resource,

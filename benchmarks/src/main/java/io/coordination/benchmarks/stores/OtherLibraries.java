@@ -28,7 +28,7 @@ final class OtherLibraries {
     /** ShedLock cannot wait, so a refused thread retries. This is the default pause of {@code JdbcLockRegistry}. */
     static final Duration SHEDLOCK_RETRY = Duration.ofMillis(100);
 
-    private static final Duration EXPIRY = Duration.ofSeconds(30);
+    static final Duration EXPIRY = Duration.ofSeconds(30);
 
     private OtherLibraries() {}
 
@@ -68,12 +68,17 @@ final class OtherLibraries {
     }
 
     static Locker redisson(Instance instance) {
+        RedissonClient client = redissonClient(instance);
+        return lockerOf(key -> client.getLock("redisson:" + key));
+    }
+
+    static RedissonClient redissonClient(Instance instance) {
         LettuceConnectionFactory redis = instance.bean(LettuceConnectionFactory.class);
         Config config = new Config();
         config.useSingleServer().setAddress("redis://" + redis.getHostName() + ":" + redis.getPort());
         RedissonClient client = Redisson.create(config);
         instance.beforeClose(client::shutdown);
-        return lockerOf(key -> client.getLock("redisson:" + key));
+        return client;
     }
 
     static Locker redisRegistry(Instance instance) {

@@ -1,5 +1,9 @@
 package io.coordination.test.competition;
 
+import io.coordination.lock.LeaseRelease;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.stream.Collectors;
 import io.coordination.ProcessId;
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.FencingToken;
@@ -47,8 +51,12 @@ final class Arbiter implements LeaseStore, WakeUps {
 
     // Within the monitor
     private final Map<Resource, Tenant> tenants = new HashMap<>();
-    private final Map<Ticket, Resource> waiting = new HashMap<>();
+    private final Set<LeaseRelease> waiting = new HashSet<>();
     private final Map<Resource, HeldLock> others = new HashMap<>();
+
+    /** Locks of which the other instance holds only single permits. It holds all permits of its other locks. */
+    private final Set<Resource> shared = new HashSet<>();
+
     private long tickets;
     private boolean isSilent;
 
@@ -73,19 +81,25 @@ final class Arbiter implements LeaseStore, WakeUps {
     // ---- calls of the application
 
     @Override
-    public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
+    public void acquire(LeaseRequest asked, Consumer<? super AcquireAnswer> reply) {
+        // Without a search, each answer concerns the resource that was asked for
+        LeaseRequest request = asked.permit() == null ? asked : asked.only(asked.permit());
+        LeaseRelease acquisition = new LeaseRelease(request.resource(), request.ticket());
         Tenant tenant = new Tenant(request, reply);
         AcquireAnswer answer = monitor.within(() -> {
-            waiting.put(request.ticket(), request.resource());
+            waiting.add(acquisition);
             if (isSilent) {
                 return new AcquireAnswer.Unknown(silence());
             }
-            AcquireAnswer told = ask(request);
+            HeldLock whole = wholeLockOf(request.resource());
+            AcquireAnswer told = whole == null || whole.resource.equals(request.resource())
+                    ? ask(request)
+                    : new AcquireAnswer.Busy(LockOptions.LONGEST, OTHER.toString());
             if (told instanceof AcquireAnswer.Granted) {
-                waiting.remove(request.ticket());
+                waiting.remove(acquisition);
                 tenants.put(request.resource(), tenant);
             } else {
-                giveWay(others.get(request.resource()));
+                giveWay(whole != null ? whole : others.get(request.resource()));
             }
             return told;
         });
@@ -110,7 +124,7 @@ final class Arbiter implements LeaseStore, WakeUps {
     public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
         store.release(resource, ticket, reply);
         monitor.change(() -> {
-            waiting.remove(ticket);
+            waiting.remove(new LeaseRelease(resource, ticket));
             tenants.computeIfPresent(
                     resource, (key, tenant) -> tenant.request.ticket().equals(ticket) ? null : tenant);
         });
@@ -132,6 +146,15 @@ final class Arbiter implements LeaseStore, WakeUps {
         return Objects.requireNonNull(answer.get(), "answers in the call");
     }
 
+    private @Nullable HeldLock wholeLockOf(Resource permit) {
+        Resource lock = Permits.lockOf(permit);
+        return shared.contains(lock) ? null : others.get(lock);
+    }
+
+    private Set<Resource> wanted() {
+        return waiting.stream().map(LeaseRelease::resource).collect(Collectors.toSet());
+    }
+
     private static Throwable silence() {
         return new IllegalStateException("the test has cut the application off");
     }
@@ -141,23 +164,40 @@ final class Arbiter implements LeaseStore, WakeUps {
     /** Once the application has given it back. */
     HeldLock hold(Resource resource) {
         return take(resource, true, () -> {
-            if (!monitor.await(() -> !tenants.containsKey(resource))) {
-                throw new IllegalStateException("The application has the lock " + resource
-                        + " and does not give it back, so the other instance cannot hold it."
-                        + " Let it hold the lock before the application wants it, or take it away.");
-            }
+            awaitReleaseOf(resource);
+            shared.remove(resource);
         });
+    }
+
+    /** Once the application has given back all permits of the lock. */
+    void holdPermits(Resource lock, int count) {
+        List<Resource> permits = Permits.first(count, lock);
+        releaseAll(lock);
+        monitor.change(() -> {
+            awaitReleaseOf(lock);
+            shared.add(lock);
+            permits.forEach(permit -> others.put(permit, claim(permit, List.of(), true)));
+        });
+    }
+
+    private void awaitReleaseOf(Resource lock) {
+        if (!monitor.await(() -> tenants.keySet().stream().noneMatch(Permits.of(lock)))) {
+            throw new IllegalStateException("The application has the lock " + lock
+                    + " and does not give it back, so the other instance cannot hold it."
+                    + " Let it hold the lock before the application wants it, or take it away.");
+        }
     }
 
     /** Once the application has it. */
     HeldLock takeAway(Resource resource) {
         return take(resource, true, () -> {
-            if (!monitor.await(() -> tenants.containsKey(resource) || others.containsKey(resource))) {
+            if (!monitor.await(() -> tenants.keySet().stream().anyMatch(Permits.of(resource)) || wholeLockOf(resource) != null)) {
                 throw new IllegalStateException("The application does not have the lock " + resource
                         + ", so the other instance cannot take it away. The application has "
                         + TakenLocks.inWords(tenants.keySet())
                         + ". Take it away while the method runs: in something that it calls, or on another thread.");
             }
+            shared.remove(resource);
         });
     }
 
@@ -167,29 +207,30 @@ final class Arbiter implements LeaseStore, WakeUps {
     }
 
     private HeldLock take(Resource resource, boolean isKept, Runnable precondition) {
-        AtomicReference<@Nullable Tenant> former = new AtomicReference<>();
+        List<Tenant> losers = new ArrayList<>();
         HeldLock held = monitor.within(() -> {
             precondition.run();
-            return others.computeIfAbsent(resource, free -> {
-                former.set(tenants.remove(resource));
-                return evict(former.get(), resource, isKept);
-            });
+            tenants.keySet().stream().filter(Permits.of(resource)).toList().forEach(each -> losers.add(tenants.remove(each)));
+            losers.forEach(loser -> loser.isOver = true);
+            HeldLock taken = others.computeIfAbsent(resource, free -> claim(resource, losers, isKept));
+            evict(losers);
+            return taken;
         });
-        Tenant loser = former.get();
-        if (loser != null) {
-            loser.reply.accept(TAKEN_AWAY);
-        }
+        losers.forEach(loser -> loser.reply.accept(TAKEN_AWAY));
         return held;
     }
 
-    private HeldLock evict(@Nullable Tenant tenant, Resource resource, boolean isKept) {
+    private void evict(List<Tenant> losers) {
+        losers.forEach(loser -> store.release(loser.request.resource(), loser.request.ticket(), released -> {}));
+    }
+
+    private HeldLock claim(Resource resource, List<Tenant> losers, boolean isKept) {
         // Earlier than all that the application has: it is the next one.
         Ticket ticket = new Ticket(++tickets, OTHER.process());
         LeaseRequest request = new LeaseRequest(resource, ticket, LockOptions.LONGEST, OTHER, time.now());
         AcquireAnswer answer = ask(request);
-        if (tenant != null) {
-            tenant.isOver = true;
-            store.release(resource, tenant.request.ticket(), released -> {});
+        if (!losers.isEmpty()) {
+            evict(losers);
             answer = ask(request);
         }
         if (answer instanceof AcquireAnswer.Granted granted) {
@@ -202,7 +243,17 @@ final class Arbiter implements LeaseStore, WakeUps {
     void release(HeldLock held) {
         if (monitor.within(() -> others.remove(held.resource, held))) {
             store.release(held.resource, held.ticket, released -> {});
+            // The store does not know the waiters for its further permits
+            monitor.within(this::wanted).stream().filter(Permits.of(held.resource)).forEach(this::mayBeFree);
         }
+    }
+
+    /** Gives back a lock, and all its permits. */
+    void releaseAll(Resource lock) {
+        monitor.within(() -> List.copyOf(others.values())).stream()
+                .filter(held -> Permits.of(lock).test(held.resource))
+                .forEach(this::release);
+        monitor.change(() -> shared.remove(lock));
     }
 
     /** Gives the lock back when the application waits for it, after a last deed. */
@@ -210,7 +261,7 @@ final class Arbiter implements LeaseStore, WakeUps {
         monitor.change(() -> {
             held.isKept = false;
             held.lastDeed = last;
-            if (waiting.containsValue(held.resource)) {
+            if (wanted().stream().anyMatch(Permits.of(held.resource))) {
                 giveWay(held);
             }
         });
@@ -239,7 +290,7 @@ final class Arbiter implements LeaseStore, WakeUps {
     void speakAgain() {
         Set<Resource> wanted = monitor.within(() -> {
             isSilent = false;
-            return Set.copyOf(waiting.values());
+            return wanted();
         });
         wanted.forEach(this::mayBeFree);
     }
@@ -247,22 +298,21 @@ final class Arbiter implements LeaseStore, WakeUps {
     /** Gives back what the other instance has, and waits for what it still does. */
     void end() {
         monitor.within(() -> List.copyOf(others.values())).forEach(this::release);
+        monitor.change(shared::clear);
         errands.end();
     }
 
     // ---- queries
 
     /** Whether the application would wait for longer than the test lets it. Waits for leadership block no caller, and do not count. */
-    boolean isWaitInVain(Resource resource) {
+    boolean isWaitInVain(Resource resource, int permits) {
         return monitor.within(() -> {
+            if (shared.contains(resource)) {
+                return isSilent || others.keySet().containsAll(Permits.first(permits, resource));
+            }
             HeldLock held = others.get(resource);
             return held != null ? held.isKept : isSilent && !resource.name().equals(LEADER);
         });
-    }
-
-    @Nullable
-    HeldLock heldByOther(Resource resource) {
-        return monitor.<@Nullable HeldLock>within(() -> others.get(resource));
     }
 
     Set<Resource> heldByApplication() {

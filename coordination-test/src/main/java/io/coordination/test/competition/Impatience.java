@@ -30,7 +30,7 @@ final class Impatience implements InvocationHandler {
 
     @Override
     public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
-        if (method.isDefault()) {
+        if (method.isDefault() && !method.getName().equals("permits")) {
             // These call others, with the options that apply.
             return InvocationHandler.invokeDefault(proxy, method, arguments);
         }
@@ -41,7 +41,7 @@ final class Impatience implements InvocationHandler {
             if (arguments.length > 1
                     && arguments[0] instanceof Resource wanted
                     && arguments[1] instanceof LockOptions options
-                    && arbiter.isWaitInVain(wanted)) {
+                    && arbiter.isWaitInVain(wanted, options.permits())) {
                 arguments[1] = options.withWaitAtMost(Duration.ZERO);
             }
         }

@@ -54,13 +54,22 @@ public final class OtherInstance {
     }
 
     /**
-     * Takes a lock. Callers in the application are refused at once, instead of after the configured wait. With {@link
+     * Takes a lock, with all its permits. Callers in the application are refused at once, instead of after the configured wait. With {@link
      * HeldLock#untilAsked()} they wait.
      *
      * @throws IllegalStateException if the application holds the lock, and does not release it
      */
     public HeldLock holds(String name, Object key) {
         return arbiter.hold(Resource.of(name, key.toString()));
+    }
+
+    /**
+     * Holds so many permits of a lock from now on, until {@link #releases(String, Object)}. The key of a lock without one is the empty text.
+     *
+     * @throws IllegalStateException if the application holds a permit, and does not release it
+     */
+    public void holdsPermits(String name, Object key, int count) {
+        arbiter.holdPermits(Resource.of(name, key.toString()), count);
     }
 
     /**
@@ -79,10 +88,7 @@ public final class OtherInstance {
      * @param key which one of this name
      */
     public void releases(String name, Object key) {
-        HeldLock held = arbiter.heldByOther(Resource.of(name, key.toString()));
-        if (held != null) {
-            arbiter.release(held);
-        }
+        arbiter.releaseAll(Resource.of(name, key.toString()));
     }
 
     /**
@@ -220,7 +226,7 @@ public final class OtherInstance {
     public void assertLocked(String name, Object key) {
         Resource expected = Resource.of(name, key.toString());
         Set<Resource> held = arbiter.heldByApplication();
-        if (!held.contains(expected)) {
+        if (held.stream().noneMatch(Permits.of(expected))) {
             throw new AssertionError("Expected the application to have the lock " + expected + " now, but it has "
                     + TakenLocks.inWords(held) + ".");
         }

@@ -108,7 +108,7 @@ final class TakenLocks implements LockObserver {
     }
 
     private String instead(Resource expected, int before) {
-        if (all.subList(0, before).stream().anyMatch(taken -> taken.resource.equals(expected) && !taken.isOver)) {
+        if (all.subList(0, before).stream().anyMatch(taken -> Permits.of(expected).test(taken.resource) && !taken.isOver)) {
             return "none: the application has it since before the call.";
         }
         List<Resource> others = all.subList(before, all.size()).stream()
@@ -121,7 +121,7 @@ final class TakenLocks implements LockObserver {
 
     private List<Taken> since(int before, Resource resource) {
         return all.subList(before, all.size()).stream()
-                .filter(taken -> taken.resource.equals(resource))
+                .filter(taken -> Permits.of(resource).test(taken.resource))
                 .toList();
     }
 

@@ -1,0 +1,137 @@
+package io.coordination.benchmarks.stores;
+
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import io.coordination.benchmarks.loopback.Quiet;
+import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.Machine;
+import io.coordination.benchmarks.report.Page;
+import org.redisson.Redisson;
+import org.redisson.api.RPermitExpirableSemaphore;
+import org.redisson.api.RedissonClient;
+
+/** Measures locks with several permits beside Redisson's expirable semaphore. */
+public final class PermitsSuite {
+
+    private static final String REDISSON = "Redis, Redisson `RPermitExpirableSemaphore`";
+
+    /** Iterations for each subject before the first round. */
+    private static final int WARM_UP = 5;
+
+    /** One thread comes last: its few calls would never get its code compiled. */
+    private enum Setting {
+        FREE("200 threads, 1,000 permits, no work", 200, 1_000, 0),
+        HALF("200 threads, 100 permits, 10 ms of work", 200, 100, 10),
+        FEW("200 threads, 5 permits, no work", 200, 5, 0),
+        FEW_WITH_WORK("20 threads, 5 permits, 10 ms of work", 20, 5, 10),
+        FEW_WITH_LONG_WORK("20 threads, 5 permits, 50 ms of work", 20, 5, 50),
+        ALONE("One thread, 5 permits, no work", 1, 5, 0);
+
+        final String label;
+        final int threads;
+        final int permits;
+        final long workMillis;
+
+        Setting(String label, int threads, int permits, long workMillis) {
+            this.label = label;
+            this.threads = threads;
+            this.permits = permits;
+            this.workMillis = workMillis;
+        }
+
+        void work() throws InterruptedException {
+            if (workMillis > 0) {
+                Thread.sleep(workMillis);
+            }
+        }
+    }
+
+    private final Schedule schedule;
+
+    /** For each subject, the calls of its two instances. */
+    private final Map<String, List<Function<Setting, Load.Call>>> subjects = new LinkedHashMap<>();
+
+    public PermitsSuite(int rounds, Duration iteration) {
+        this.schedule = new Schedule(rounds, iteration);
+    }
+
+    public Page run() throws Exception {
+        Quiet.please();
+        Page page = new Page("Permits");
+        page.list(List.of(
+                "The servers and instances are those of [stores](stores.md): each answer takes " + Servers.DELAY.toMillis()
+                        + " ms, and the databases flush each commit.",
+                "The threads are spread over two instances, and all use one lock. A call takes a permit, sleeps for its work, and releases the permit.",
+                "Redisson " + Machine.version(Redisson.class) + " has its own connections, and does not renew its permits."));
+        Goals goals = new Goals();
+        try (Servers servers = new Servers();
+                Instances instances = new Instances()) {
+            for (Store store : Store.values()) {
+                List<String> properties = servers.properties(store, Servers.DELAY);
+                addSubjects(store, List.of(instances.start(properties), instances.start(properties)));
+            }
+            for (Load load : loads(Setting.FREE).values()) {
+                schedule.warmUp(load, WARM_UP);
+            }
+            for (Setting setting : Setting.values()) {
+                Map<String, Trials> results = schedule.measure(setting.label, loads(setting), 1);
+                Trials.addTable(page, setting.label, "calls", results);
+                goals.atLeast(
+                        setting.label + ", Redis: ratio to Redisson", 1, Trials.ratio(results, label(Store.REDIS), REDISSON));
+            }
+        }
+        goals.addTo(page);
+        return page;
+    }
+
+    private void addSubjects(Store store, List<Instance> instances) {
+        subjects.put(label(store), instances.stream().map(PermitsSuite::leases).toList());
+        if (store == Store.REDIS) {
+            subjects.put(REDISSON, instances.stream().map(PermitsSuite::redisson).toList());
+        }
+    }
+
+    private Map<String, Load> loads(Setting setting) {
+        Map<String, Load> loads = new LinkedHashMap<>();
+        subjects.forEach((label, instances) -> loads.put(
+                label,
+                new Load(setting.threads, thread -> instances.get(thread % instances.size()).apply(setting))));
+        return loads;
+    }
+
+    private static String label(Store store) {
+        return store.label() + ", **permits**";
+    }
+
+    private static Function<Setting, Load.Call> leases(Instance instance) {
+        DistributedLockManager locks = instance.locks();
+        return setting -> {
+            Resource lock = Resource.of("benchmark", setting.name());
+            LockOptions options = LockOptions.defaults().withPermits(setting.permits);
+            return () -> locks.run(lock, options, lease -> setting.work());
+        };
+    }
+
+    private static Function<Setting, Load.Call> redisson(Instance instance) {
+        RedissonClient client = OtherLibraries.redissonClient(instance);
+        return setting -> {
+            RPermitExpirableSemaphore semaphore = client.getPermitExpirableSemaphore("redisson:" + setting.name());
+            semaphore.trySetPermits(setting.permits);
+            return () -> {
+                String permit = semaphore.acquire(OtherLibraries.EXPIRY.toSeconds(), TimeUnit.SECONDS);
+                try {
+                    setting.work();
+                } finally {
+                    semaphore.release(permit);
+                }
+            };
+        };
+    }
+}

@@ -1,0 +1,114 @@
+package io.coordination.jdbc;
+
+import io.coordination.lock.AcquireAnswer;
+import io.coordination.lock.LeaseRequest;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Permit;
+import io.coordination.lock.RenewAnswer;
+import io.coordination.lock.Resource;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+import static org.assertj.core.api.Assertions.assertThat;
+@ParameterizedClass
+@EnumSource(StoreAtHand.Kind.class)
+@Timeout(120)
+class PermitSearchTests {
+
+    private static final int LIMIT = LockOptions.MAXIMUM_PERMITS;
+    private static final Permit FIRST = new Permit(Resource.of("exports", "Müller {x} \uD83D\uDE00"), 0, LIMIT);
+
+    private final StoreAtHand.Kind kind;
+    private final StoreAtHand under;
+
+    PermitSearchTests(StoreAtHand.Kind kind) {
+        this.kind = kind;
+        under = new StoreAtHand(kind);
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        under.close();
+    }
+
+    @Test
+    void oneRequestFindsTheLastFreePermitOrThatThereIsNone() throws Exception {
+        List<LeaseRequest> held = IntStream.range(0, LIMIT).mapToObj(number -> plain(FIRST.plus(number), "b")).toList();
+        assertThat(answers(held)).hasOnlyElementsOfType(AcquireAnswer.Granted.class);
+
+        for (int number : new int[] {0, 499, LIMIT - 1}) {
+            assertThat(under.store.acquire(search(FIRST.plus(500)))).isEqualTo(new AcquireAnswer.NoFreePermit());
+            under.store.release(held.get(number).resource(), held.get(number).ticket());
+
+            LeaseRequest search = search(FIRST.plus(500));
+            assertThat(permit(under.store.acquire(search))).isEqualTo(FIRST.plus(number));
+            assertThat(under.store.renew(search.only(FIRST.plus(number)))).isInstanceOf(RenewAnswer.Renewed.class);
+        }
+        assertThat(under.wakeUps()).as("a search joins no queue").isEmpty();
+    }
+
+    @Test
+    void aRepeatedSearchGetsTheSameGrant() throws Exception {
+        under.store.acquire(plain(FIRST, "b"));
+        // A cluster is searched in several steps, which do not look for the ticket's own lease
+        LeaseRequest search = search(kind.name().endsWith("CLUSTER") ? FIRST.plus(1) : FIRST);
+
+        AcquireAnswer answer = under.store.acquire(search);
+
+        assertThat(permit(answer)).isEqualTo(FIRST.plus(1));
+        assertThat(under.store.acquire(search)).isEqualTo(answer);
+    }
+
+
+    @Test
+    void searchesOfOneBatchGetDifferentPermitsBesideOtherRequests() throws Exception {
+        answers(List.of(plain(FIRST, "b"), plain(FIRST.plus(1), "b"), plain(FIRST.plus(2), "b")));
+
+        List<AcquireAnswer> answers = answers(List.of(
+                search(FIRST),
+                search(FIRST.plus(1)),
+                search(FIRST.plus(3)),
+                StoreAtHand.request(Resource.named("report"), "a")));
+
+        assertThat(answers.subList(0, 3))
+                .map(answer -> permit(answer).number())
+                .containsExactlyInAnyOrder(3, 4, 5);
+        assertThat(answers.get(3)).isInstanceOf(AcquireAnswer.Granted.class);
+    }
+
+    @Test
+    void aBatchReleasesEachPermitOnlyForTheTicketThatItNames() throws Exception {
+        LeaseRequest served = plain(FIRST, "a");
+        LeaseRequest earlier = plain(FIRST, "a");
+        under.store.acquire(served);
+
+        under.batches
+                .release(List.of(StoreAtHand.releaseOf(earlier), StoreAtHand.releaseOf(served.only(FIRST.plus(1)))))
+                .forEach(CompletableFuture::join);
+
+        assertThat(under.store.renew(served)).isInstanceOf(RenewAnswer.Renewed.class);
+    }
+
+    private List<AcquireAnswer> answers(List<LeaseRequest> requests) throws Exception {
+        return under.batches.acquire(requests).stream().map(CompletableFuture::join).toList();
+    }
+
+    private static LeaseRequest plain(Permit permit, String node) {
+        return StoreAtHand.request(permit.resource(), node);
+    }
+
+    private static LeaseRequest search(Permit first) {
+        LeaseRequest plain = plain(first, "a");
+        return new LeaseRequest(plain.resource(), plain.ticket(), plain.lease(), plain.holder(), plain.sentAt(), first);
+    }
+
+    private static Permit permit(AcquireAnswer answer) {
+        assertThat(answer).isInstanceOf(AcquireAnswer.PermitGranted.class);
+        return ((AcquireAnswer.PermitGranted) answer).permit();
+    }
+}

@@ -1,0 +1,12 @@
+package io.coordination.redis;
+
+import io.coordination.test.PermitContract;
+import io.coordination.test.StoreUnderTest;
+
+class RedisPermitContractTests extends PermitContract {
+
+    @Override
+    protected StoreUnderTest newStore() {
+        return StoppedRedis.newStore();
+    }
+}

@@ -1,0 +1,186 @@
+package io.coordination.test;
+
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseState;
+import io.coordination.lock.LeaseStore;
+import io.coordination.lock.LockManagerBuilder;
+import io.coordination.lock.LockNotAcquiredException;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import io.coordination.lock.WakeUps;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.coordination.lock.LockNotAcquiredException.Reason;
+import io.coordination.test.FaultyStore.Fault;
+
+/** The tests of locks with several permits, by three lock managers on a store. Extend it, and supply a store. */
+@Timeout(120)
+public abstract class PermitContract {
+
+    private static final Duration LEASE = Duration.ofSeconds(3);
+    private static final LockOptions THREE = LockOptions.defaults()
+            .withLease(LEASE)
+            .withWaitAtMost(Duration.ofSeconds(60))
+            .withPermits(3);
+    private static final LockOptions ONCE = THREE.withWaitAtMost(Duration.ZERO);
+    private static final Resource EXPORTS = Resource.of("exports", "Müller & 'Söhne' \uD83D\uDE00");
+
+    private StoreUnderTest under;
+    private FaultyStore faulty;
+    private DistributedLockManager a;
+    private DistributedLockManager b;
+    private DistributedLockManager c;
+
+    /** {@return an empty store} */
+    protected abstract StoreUnderTest newStore();
+
+    @BeforeEach
+    final void makeManagers() {
+        under = newStore();
+        faulty = new FaultyStore(under.store());
+        a = manager("a", faulty);
+        b = manager("b", under.store());
+        c = manager("c", under.store());
+    }
+
+    @AfterEach
+    final void closeManagers() {
+        List.of(a, b, c).forEach(DistributedLockManager::close);
+    }
+
+    @Test
+    void asManyCallersGetInAsThereArePermits() {
+        List<Lease> held = List.of(take(a, ONCE), take(b, ONCE), take(a, ONCE));
+
+        assertThat(held).extracting(Lease::resource).doesNotHaveDuplicates();
+        assertThat(refusal(c.acquireAsync(EXPORTS, ONCE)).reason()).isEqualTo(Reason.BUSY);
+        assertThat(refusal(a.acquireAsync(EXPORTS, ONCE))).hasMessageContaining("3 permits");
+    }
+
+    @Test
+    void aReleasedPermitIsTakenAgainWithALargerToken() {
+        Lease released = List.of(take(a, ONCE), take(a, ONCE), take(a, ONCE)).get(1);
+        settled(released.closeAsync());
+
+        Lease next = take(b, ONCE);
+
+        assertThat(next.resource()).isEqualTo(released.resource());
+        assertThat(next.token()).isGreaterThan(released.token());
+    }
+
+    @Test
+    void aCallerWithoutPermitsUsesUpOne() {
+        take(a, ONCE.withPermits(1));
+        take(b, ONCE);
+        take(b, ONCE);
+
+        assertThat(refusal(c.acquireAsync(EXPORTS, ONCE)).reason()).isEqualTo(Reason.BUSY);
+    }
+
+    @Test
+    void waitersAreServedInOrderWhicheverPermitIsReleased() {
+        List<Lease> held = List.of(take(a, THREE), take(a, THREE), take(a, THREE));
+        List<CompletableFuture<Lease>> waiting = new ArrayList<>();
+        for (int i = 0; i < held.size(); i++) {
+            waiting.add(b.acquireAsync(EXPORTS, THREE));
+            pass(Duration.ofMillis(100));
+        }
+
+        for (int i = 0; i < held.size(); i++) {
+            assertThat(waiting.subList(i, waiting.size())).noneMatch(CompletableFuture::isDone);
+            held.get(i).close();
+            assertThat(settled(waiting.get(i)).resource()).isEqualTo(held.get(i).resource());
+            pass(Duration.ofMillis(100));
+        }
+    }
+
+    @Test
+    void aDeadWaiterDoesNotKeepAReleasedPermit() {
+        List<Lease> held = List.of(take(b, THREE), take(b, THREE), take(b, THREE));
+        CompletableFuture<Lease> dead = a.acquireAsync(EXPORTS, THREE);
+        pass(Duration.ofMillis(100));
+        faulty.onRelease(Fault.SILENT);
+        a.close();
+        held.get(0).close();
+
+        CompletableFuture<Lease> waiting = c.acquireAsync(EXPORTS, THREE);
+        pass(LEASE.plus(LEASE));
+
+        Lease next = settled(waiting);
+
+        assertThat(next.resource()).isEqualTo(held.get(0).resource());
+        assertThat(dead).isCompletedExceptionally();
+    }
+
+    @Test
+    void thePermitOfACrashedHolderReturnsWhenItsLeaseHasExpired() {
+        Lease crashed = take(a, THREE);
+        List<Lease> living = List.of(take(b, THREE), take(b, THREE));
+        faulty.onRenew(Fault.SILENT);
+        faulty.onRelease(Fault.SILENT);
+        CompletableFuture<Lease> waiting = c.acquireAsync(EXPORTS, THREE);
+        pass(LEASE.dividedBy(2));
+        assertThat(waiting).isNotDone();
+
+        pass(LEASE);
+
+        assertThat(settled(waiting).token()).isGreaterThan(crashed.token());
+        assertThat(living).extracting(Lease::state).doesNotContain(LeaseState.LOST);
+    }
+
+    /** The waiter's ticket holds one permit, while the same ticket is withdrawn from the others. */
+    @Test
+    void aServedWaiterKeepsItsPermit() {
+        List<Lease> held = List.of(take(a, THREE), take(a, THREE), take(a, THREE));
+        CompletableFuture<Lease> waiting = b.acquireAsync(EXPORTS, THREE);
+        pass(Duration.ofMillis(100));
+        held.get(0).close();
+        Lease served = settled(waiting);
+
+        pass(LEASE);
+
+        assertThat(served.state()).isNotEqualTo(LeaseState.LOST);
+        assertThat(refusal(c.acquireAsync(EXPORTS, ONCE)).reason()).isEqualTo(Reason.BUSY);
+    }
+
+    private DistributedLockManager manager(String nodeId, LeaseStore store) {
+        LockManagerBuilder builder = new LockManagerBuilder()
+                .nodeId(nodeId)
+                .timeSource(under.time())
+                .scheduler(under.scheduler())
+                .executor(Runnable::run)
+                .store(store);
+        WakeUps wakeUps = under.wakeUps();
+        return (wakeUps == null ? builder : builder.wakeUps(wakeUps)).build();
+    }
+
+    private Lease take(DistributedLockManager instance, LockOptions options) {
+        return settled(instance.acquireAsync(EXPORTS, options));
+    }
+
+    private void pass(Duration duration) {
+        under.pass(duration.plus(under.slack()));
+    }
+
+    private <T> T settled(CompletableFuture<T> pending) {
+        for (int i = 0; i < 100 && !pending.isDone(); i++) {
+            under.pass(Duration.ofMillis(20));
+        }
+        assertThat(pending).succeedsWithin(Duration.ofSeconds(20));
+        return pending.join();
+    }
+
+    private LockNotAcquiredException refusal(CompletableFuture<Lease> pending) {
+        Throwable failure = settled(pending.handle((lease, thrown) -> thrown));
+        assertThat(failure).isInstanceOf(LockNotAcquiredException.class);
+        return (LockNotAcquiredException) failure;
+    }
+}

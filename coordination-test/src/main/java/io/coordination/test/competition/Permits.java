@@ -1,0 +1,29 @@
+package io.coordination.test.competition;
+
+import io.coordination.lock.Permit;
+import io.coordination.lock.Resource;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+/** Relates the resources of permits to their lock, where only a resource is known. */
+final class Permits {
+
+    private static final Pattern NUMBER = Pattern.compile(Pattern.quote(Permit.SEPARATOR) + "[1-9]\\d{0,2}$");
+
+    private Permits() {}
+
+    /** The resource itself, unless it is a permit with a number above zero. */
+    static Resource lockOf(Resource resource) {
+        return Resource.of(resource.name(), NUMBER.matcher(resource.key()).replaceFirst(""));
+    }
+
+    /** Whether the resource is this lock, or one of its permits. */
+    static Predicate<Resource> of(Resource lock) {
+        return resource -> resource.equals(lock) || lockOf(resource).equals(lock);
+    }
+
+    static List<Resource> first(int count, Resource lock) {
+        return IntStream.range(0, count).mapToObj(number -> new Permit(lock, number, count).resource()).toList();
+    }
+}

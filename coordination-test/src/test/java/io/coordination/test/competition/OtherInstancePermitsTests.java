@@ -1,0 +1,63 @@
+package io.coordination.test.competition;
+
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseState;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.PermitStatus;
+import io.coordination.lock.Resource;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import static org.assertj.core.api.Assertions.assertThat;
+@WithOtherInstance
+@Timeout(60)
+class OtherInstancePermitsTests {
+
+    private static final Resource EXPORTS = Resource.of("exports", "acme");
+    private static final LockOptions THREE =
+            LockOptions.defaults().withWaitAtMost(Duration.ofDays(1)).withPermits(3);
+
+    @Test
+    void holdingALockHoldsAllItsPermits(DistributedLockManager locks, OtherInstance other) throws Exception {
+        other.holds("exports", "acme");
+        assertThat(locks.tryAcquire(EXPORTS, THREE)).isEmpty();
+
+        other.releases("exports", "acme");
+        assertThat(locks.tryAcquire(EXPORTS, THREE)).isPresent();
+    }
+
+    @Test
+    void theApplicationGetsThePermitsThatAreLeft(DistributedLockManager locks, OtherInstance other) throws Exception {
+        other.holdsPermits("exports", "acme", 2);
+        other.assertLocked("exports", "acme", () -> locks.run(EXPORTS, THREE, lease -> {
+            other.assertLocked("exports", "acme");
+            assertThat(locks.permits()).containsExactly(new PermitStatus(EXPORTS, 3, 1, 0));
+        }));
+
+        other.holdsPermits("exports", "acme", 3);
+        assertThat(locks.tryAcquire(EXPORTS, THREE)).isEmpty();
+    }
+
+    @Test
+    void aWaiterGetsAPermitAfterTheLastDeed(DistributedLockManager locks, OtherInstance other) throws Exception {
+        AtomicInteger exports = new AtomicInteger();
+        other.holds("exports", "acme").untilAsked(exports::incrementAndGet);
+
+        int seen = locks.call(EXPORTS, THREE, lease -> exports.get());
+
+        assertThat(seen).isEqualTo(1);
+    }
+
+    @Test
+    void takingALockAwayEndsAllItsPermits(DistributedLockManager locks, OtherInstance other) throws Exception {
+        List<Lease> held = List.of(locks.acquire(EXPORTS, THREE), locks.acquire(EXPORTS, THREE));
+
+        other.takesAway("exports", "acme");
+
+        assertThat(held).extracting(Lease::state).containsOnly(LeaseState.LOST);
+        assertThat(locks.tryAcquire(EXPORTS, THREE)).isEmpty();
+    }
+}

@@ -1,0 +1,276 @@
+package io.coordination.lock;
+
+import io.coordination.test.VirtualTime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+/**
+ * Three managers ask for the permits of one lock in virtual time, with random options. Their requests and answers are late, lost and doubled, and
+ * managers crash. Then the faults stop: every caller must be served, and nothing may remain.
+ */
+final class PermitWalk {
+
+    private static final Resource LOCK = Resource.of("exports", "acme");
+    private static final Duration LEASE = Duration.ofSeconds(1);
+    private static final int STEPS = 150;
+
+    private final VirtualTime time = new VirtualTime();
+    private final LocalLeaseStore store = new LocalLeaseStore(time);
+    private final Random random;
+    private final Map<String, Integer> counts;
+    private final int limit;
+    private final boolean storeSearches;
+    private final List<Node> nodes = new ArrayList<>();
+    private final List<Call> calls = new ArrayList<>();
+    private final Map<Resource, FencingToken> lastTokens = new HashMap<>();
+    private boolean hasFaults = true;
+    private int started;
+
+    /** The managers log what their callbacks throw, so a violation is kept until the next check. */
+    private String violation;
+
+    private static final class Call {
+        Node node;
+        LockOptions options;
+        long since;
+        CompletableFuture<Lease> result;
+        Lease lease;
+
+        boolean holds() {
+            return lease != null && (lease.state() == LeaseState.HELD || lease.state() == LeaseState.AT_RISK);
+        }
+    }
+
+    PermitWalk(long seed, Map<String, Integer> counts) {
+        this.random = new Random(seed * 0x9E3779B97F4A7C15L);
+        this.counts = counts;
+        this.limit = List.of(2, 3, 5, 20).get(random.nextInt(4));
+        this.storeSearches = random.nextInt(3) > 0;
+        IntStream.range(0, 3).forEach(i -> nodes.add(new Node()));
+    }
+
+    void run() {
+        for (int step = 0; step < STEPS; step++) {
+            act(nodes.get(random.nextInt(nodes.size())));
+            pass(random.nextInt(random.nextInt(20) == 0 ? 700 : 30));
+        }
+        hasFaults = false;
+        serveAll();
+    }
+
+    private void act(Node node) {
+        int choice = random.nextInt(100);
+        List<Call> own = calls.stream().filter(call -> call.node == node).toList();
+        if (choice < 50 || own.isEmpty()) {
+            ask(node, options());
+        } else if (choice < 90) {
+            own.stream().filter(Call::holds).findFirst().ifPresent(call -> call.lease.close());
+        } else if (choice < 98) {
+            count("cancellations", own.get(random.nextInt(own.size())).result.cancel(false));
+        } else {
+            node.crash();
+        }
+    }
+
+    private LockOptions options() {
+        return LockOptions.defaults()
+                .withPermits(random.nextInt(8) == 0 ? 1 + random.nextInt(limit) : limit)
+                .withLease(random.nextInt(10) == 0 ? LEASE.multipliedBy(2) : LEASE)
+                .withRenew(random.nextInt(20) > 0)
+                .withWaitAtMost(Duration.ofMillis(List.of(0, 200, 3_000, 3_000).get(random.nextInt(4))));
+    }
+
+    private Call ask(Node node, LockOptions options) {
+        Call call = new Call();
+        call.node = node;
+        call.options = options;
+        call.since = time.nanos();
+        calls.add(call);
+        call.result = node.locks.acquireAsync(LOCK, options);
+        Object unused = call.result.thenAccept(lease -> granted(call, lease));
+        return call;
+    }
+
+    private void granted(Call call, Lease lease) {
+        count("grants", true);
+        count("hand-overs", lease.token().value() % FencingToken.BLOCK != 0);
+        FencingToken before = lastTokens.put(lease.resource(), lease.token());
+        require(before == null || before.compareTo(lease.token()) < 0, "the token of a permit does not rise");
+        require(
+                IntStream.range(0, call.options.permits())
+                        .anyMatch(number -> new Permit(LOCK, number, limit).resource().equals(lease.resource())),
+                "a caller got a permit beyond its limit");
+        require(lease.remaining().compareTo(call.options.lease()) <= 0, "a caller got a longer lease than it wanted");
+        call.lease = lease;
+        if (call.options.permits() > 1) {
+            require(
+                    calls.subList(0, calls.indexOf(call)).stream()
+                            .noneMatch(earlier -> earlier.node == call.node && earlier.options.permits() > 1 && !earlier.result.isDone() && !call.node.mayHaveRequeued),
+                    "a later caller of an instance was served first");
+        }
+        check();
+    }
+
+    private void pass(int millis) {
+        for (int left = millis; left >= 0; left -= 50) {
+            time.advance(Duration.ofMillis(Math.min(left, 50)));
+            check();
+            if (violation != null) {
+                throw new IllegalStateException(violation);
+            }
+        }
+    }
+
+    private void check() {
+        List<Resource> held = List.copyOf(calls).stream().filter(Call::holds).map(call -> call.lease.resource()).toList();
+        require(Set.copyOf(held).size() == held.size(), "two holders of one permit");
+        require(held.size() <= limit, "more holders than permits");
+        for (Call call : calls) {
+            long wait = call.options.waitNanos() == 0 ? call.options.lease().toNanos() : call.options.waitNanos();
+            require(
+                    call.result == null || call.result.isDone() || time.nanos() <= call.since + wait,
+                    "a caller waits beyond the end of its wait");
+        }
+    }
+
+    /** Twice as many callers as permits, of which each releases its permit at once. */
+    private void serveAll() {
+        for (int round = 0; round < 12; round++) {
+            closeAll();
+            pass(500);
+        }
+        require(calls.stream().allMatch(call -> call.result.isDone()), "a caller was forgotten");
+        closeAll();
+        calls.clear();
+        LockOptions patient = LockOptions.defaults().withPermits(limit).withLease(LEASE.multipliedBy(60));
+        IntStream.range(0, 2 * limit).forEach(i -> ask(nodes.get(i % nodes.size()), patient));
+        pass(2_000);
+        require(calls.stream().filter(Call::holds).count() == limit, "a free permit is not used");
+        for (int served = limit + 1; served <= 2 * limit; served++) {
+            List<Call> holders = calls.stream().filter(Call::holds).toList();
+            if (!holders.isEmpty()) {
+                holders.get(random.nextInt(holders.size())).lease.close();
+            }
+            pass(400);
+            require(calls.stream().filter(call -> call.lease != null).count() == served, "a release serves no waiter");
+        }
+        closeAll();
+        pass(400);
+        require(nodes.stream().allMatch(node -> node.locks.whenIdle().isDone()), "a manager is not idle in the end");
+        pass(0);
+    }
+
+    private void closeAll() {
+        List.copyOf(calls).stream().filter(call -> call.lease != null).forEach(call -> call.lease.close());
+    }
+
+    private void require(boolean holds, String otherwise) {
+        if (!holds && violation == null) {
+            violation = otherwise;
+        }
+    }
+
+    private boolean count(String event, boolean hasHappened) {
+        counts.merge(event, hasHappened ? 1 : 0, Integer::sum);
+        return hasHappened;
+    }
+
+    private boolean fails(String event) {
+        return count(event, hasFaults && random.nextInt(25) == 0);
+    }
+
+    /** A manager, and its unreliable way to the store. */
+    private final class Node implements LeaseStore, WakeUps {
+
+        final DistributedLockManager locks = new LockManagerBuilder()
+                .nodeId("node-" + started++)
+                .timeSource(time)
+                .scheduler(time)
+                .executor(Runnable::run)
+                .store(this)
+                .build();
+
+        private final Set<LeaseRelease> released = new HashSet<>();
+        private long lastArrival;
+        private boolean isDead;
+
+        /** A caller queues again if its permit is lost before it has it. */
+        boolean mayHaveRequeued;
+
+        void crash() {
+            count("crashes", true);
+            isDead = true;
+            locks.close();
+            calls.removeIf(call -> call.node == this);
+            nodes.set(nodes.indexOf(this), new Node());
+        }
+
+        @Override
+        public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
+            require(!released.contains(new LeaseRelease(request.resource(), request.ticket())), "a released ticket is used again");
+            count("searches", request.permit() != null);
+            LeaseRequest sent = request.permit() == null || storeSearches ? request : request.only(request.permit());
+            this.<AcquireAnswer>send(answer -> store.acquire(sent, answer), reply, AcquireAnswer.Unknown::new);
+        }
+
+        @Override
+        public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
+            this.<RenewAnswer>send(answer -> store.renew(request, answer), reply, RenewAnswer.Unknown::new);
+        }
+
+        @Override
+        public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
+            released.add(new LeaseRelease(resource, ticket));
+            this.<ReleaseAnswer>send(answer -> store.release(resource, ticket, answer), reply, ReleaseAnswer.Unknown::new);
+        }
+
+        @Override
+        public Subscription subscribe(Consumer<? super Resource> listener) {
+            return store.subscribe(resource -> later(delay(), () -> listener.accept(resource)));
+        }
+
+        /** Requests arrive in their order. */
+        private <A> void send(Consumer<Consumer<A>> call, Consumer<? super A> reply, Function<Throwable, A> unknown) {
+            boolean isLost = fails("lost requests");
+            if (isLost || fails("early timeouts")) {
+                later(delay(), () -> reply.accept(unknown.apply(new TimeoutException())));
+            }
+            if (!isLost) {
+                lastArrival = Math.max(lastArrival, time.nanos() + delay());
+                later(lastArrival - time.nanos(), () -> call.accept(answer -> answer(answer, reply)));
+            }
+        }
+
+        private <A> void answer(A answer, Consumer<? super A> reply) {
+            boolean isLate = fails("late answers");
+            mayHaveRequeued |= isLate;
+            later(isLate ? random.nextLong(2 * LEASE.toNanos()) : delay(), () -> reply.accept(answer));
+            if (fails("doubled answers")) {
+                mayHaveRequeued = true;
+                later(random.nextLong(LEASE.toNanos()), () -> reply.accept(answer));
+            }
+        }
+
+        private long delay() {
+            return 1_000 * random.nextLong(1, 10_000);
+        }
+
+        private void later(long nanos, Runnable action) {
+            time.at(time.nanos() + nanos, () -> {
+                if (!isDead) {
+                    action.run();
+                }
+            });
+        }
+    }
+}

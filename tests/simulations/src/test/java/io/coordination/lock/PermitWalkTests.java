@@ -1,0 +1,76 @@
+package io.coordination.lock;
+
+import io.coordination.Mutant;
+import io.coordination.Mutation;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+/** The rules of permits under random faults, and each rule weakened on purpose. {@code -Dwalk.seeds=N} runs more than the default. */
+class PermitWalkTests {
+
+    private static final int SEEDS = Integer.getInteger("walk.seeds", 300);
+
+    @Test
+    void noInterleavingBreaksTheRules() {
+        Map<String, Integer> counts = new TreeMap<>();
+        for (long seed = 0; seed < SEEDS; seed++) {
+            assertThatCode(new PermitWalk(seed, counts)::run).as("seed %d", seed).doesNotThrowAnyException();
+        }
+
+        System.out.println("permit walks: " + SEEDS + ", " + counts);
+        assertThat(counts).hasSize(9).allSatisfy((event, count) -> assertThat(count).as(event).isGreaterThan(SEEDS / 2));
+    }
+
+    @Tag("mutations")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("mutations")
+    void aWeakenedRuleIsCaught(Mutation mutation) {
+        mutation.assertNoticedWithin(SEEDS, seed -> new PermitWalk(seed, new TreeMap<>()).run());
+    }
+
+    static Stream<Mutation> mutations() {
+        String overlap = "two holders.*|.*does not rise";
+        return Stream.of(
+                new Mutation(
+                        "a search takes the lease of the permit where it began",
+                        overlap,
+                        Mutant.of(PermitQueue.class, "search.only(found.permit())", "search.only(first)")),
+                new Mutation(
+                        "a doubled answer serves a second caller",
+                        overlap,
+                        Mutant.of(PermitQueue.class, "isAwaited && first != null", "first != null")),
+                new Mutation(
+                        "a caller gets any number",
+                        ".*beyond its limit",
+                        Mutant.of(PermitQueue.class, "permit.number() < caller.options.permits() &&", "")),
+                new Mutation(
+                        "a caller gets a lease of any length",
+                        ".*longer lease.*",
+                        Mutant.of(PermitQueue.class, "caller.options.lease().equals(lease)", "true")),
+                new Mutation(
+                        "a waiter keeps the ticket that a search has displaced",
+                        ".*used again",
+                        Mutant.of(ResourceLock.class, "waiters.queue.element().ticket = tickets.next(now);", "")),
+                new Mutation(
+                        "the last caller is served first",
+                        "a later caller.*|.*used again",
+                        Mutant.of(
+                                PermitQueue.class,
+                                "asked.clear(place.permit.number()); Waiter first = callers.queue.peek();",
+                                "asked.clear(place.permit.number()); Waiter first = callers.queue.peekLast();")),
+                new Mutation(
+                        "callers wait for only one permit",
+                        "a release serves no waiter|a free permit is not used",
+                        Mutant.of(PermitQueue.class, "number < limit;", "number < 1;")),
+                new Mutation(
+                        "a grant that no caller wants is kept",
+                        "a free permit is not used|a release serves no waiter|.*not idle.*",
+                        Mutant.of(PermitQueue.class, "} else { out.leave(place);", "} else {")));
+    }
+}
