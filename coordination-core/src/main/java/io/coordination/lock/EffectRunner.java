@@ -142,6 +142,7 @@ final class EffectRunner {
             // With tryAcquire or a skipped call, no exception shows the cycle
             log.atLevel(deadlockWarnings.isAllowed() ? Level.WARN : Level.DEBUG)
                     .log("{}", refusal.inWords(waiter.resource, between(waiter.since, at)));
+            observers.tell(observer -> observer.deadlocked(waiter.resource));
         }
         notAcquired(waiter, refusal.reason(), at);
         boolean isStoreUnavailable = refusal.reason() == LockNotAcquiredException.Reason.STORE_UNAVAILABLE;

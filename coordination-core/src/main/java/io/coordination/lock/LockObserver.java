@@ -21,6 +21,9 @@ public interface LockObserver {
     default void notAcquired(
             Resource resource, Duration waited, boolean contended, LockNotAcquiredException.@Nullable Reason reason) {}
 
+    /** An acquisition was refused to break a deadlock; {@link #notAcquired} follows. */
+    default void deadlocked(Resource resource) {}
+
     /** A renewal failed or was not answered. */
     default void atRisk(Resource resource, FencingToken token) {}
 

@@ -63,6 +63,11 @@ public final class LockMeters implements LockObserver, LockNameListener {
     }
 
     @Override
+    public void deadlocked(Resource resource) {
+        increment(byName.of(resource.name()).deadlocks);
+    }
+
+    @Override
     public void ended(EndedLease ended) {
         OfName meters = byName.of(ended.resource().name());
         meters.active.decrementAndGet();
@@ -86,6 +91,7 @@ public final class LockMeters implements LockObserver, LockNameListener {
         private volatile @Nullable Timer held;
         private volatile @Nullable Counter contended;
         private volatile @Nullable Counter lost;
+        private volatile @Nullable Counter deadlocks;
 
         void registerIn(Meters meters) {
             acquired = acquire(meters, "acquired");
@@ -95,6 +101,7 @@ public final class LockMeters implements LockObserver, LockNameListener {
             held = meters.timer("held", "For how long leases were held");
             contended = meters.counter("contended", "Acquisitions that had to wait");
             lost = meters.counter("lost", "Leases that ended before they were released");
+            deadlocks = meters.counter("deadlocks", "Acquisitions that were refused to break a deadlock");
             meters.gauge("active", "Leases held now", active, AtomicInteger::get);
             meters.gauge("waiting", "Acquisitions that wait now", waiting, AtomicInteger::get);
         }
