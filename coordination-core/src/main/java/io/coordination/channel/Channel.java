@@ -22,6 +22,14 @@ public interface Channel {
      */
     void receive(Destination destination, Receiver receiver);
 
+    /**
+     * {@return whether a linked node had a receiver for a destination when its link opened} Without one it warns of a message. Releases 0.1 and 0.2 do not name their
+     * receivers, so ask only for a destination that they do not have. By default true.
+     */
+    default boolean hasReceiver(String node, Destination destination) {
+        return true;
+    }
+
     /** Tells the watcher of each change of a member from now on, one after another. It must not block or throw. */
     Subscription watch(Consumer<? super MemberChange> watcher);
 

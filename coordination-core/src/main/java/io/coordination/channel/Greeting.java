@@ -29,6 +29,7 @@ public record Greeting(SortedMap<String, String> fields) {
     static final String CLOCK = "clock";
     static final String TO = "to";
     static final String RANK = "rank";
+    static final String RECEIVERS = "receivers";
 
     public Greeting {
         fields = Collections.unmodifiableSortedMap(new TreeMap<>(fields));

@@ -7,6 +7,7 @@ import io.coordination.time.Moment;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * proof of one pipe is invalid on another.
  */
 final class Handshake {
+
+    /** So many names fit into one field of a greeting. */
+    private static final int MOST_RECEIVERS = 31;
 
     private final LinkIdentity own;
     private final String node;
@@ -130,6 +134,14 @@ final class Handshake {
         return own.group().equals(Objects.requireNonNull(theirs).fields().get(Greeting.GROUP));
     }
 
+    /** The names of the destinations for which the other end has a receiver. */
+    List<String> receivers() {
+        return List.of(Objects.requireNonNull(theirs)
+                .fields()
+                .getOrDefault(Greeting.RECEIVERS, "")
+                .split(",", -1));
+    }
+
     private Greeting greeting(Moment now) {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put(Greeting.CLUSTER, own.cluster());
@@ -140,6 +152,15 @@ final class Handshake {
                 Greeting.VERSIONS, own.versions().stream().map(String::valueOf).collect(Collectors.joining(",")));
         fields.put(Greeting.CLOCK, Long.toString(now.micros()));
         fields.put(Greeting.NONCE, own.nonces().get());
+        if (!own.receivers().isEmpty()) {
+            fields.put(
+                    Greeting.RECEIVERS,
+                    own.receivers().stream()
+                            .map(Destination::name)
+                            .sorted()
+                            .limit(MOST_RECEIVERS)
+                            .collect(Collectors.joining(",")));
+        }
         Route route = own.route();
         if (route != null) {
             fields.put(Greeting.TO, String.valueOf(route.process));

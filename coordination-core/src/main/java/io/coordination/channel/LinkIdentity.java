@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param nonces random texts, never the same twice
  * @param secrets of discovered processes, which replace {@code secret}; null if nodes are listed
  * @param route on which this end dials; null if the other end dials
+ * @param receivers the destinations for which this end has a receiver
  */
 record LinkIdentity(
         ProcessId self,
@@ -26,9 +27,16 @@ record LinkIdentity(
         Duration maxClockDifference,
         Supplier<String> nonces,
         @Nullable Function<ProcessId, @Nullable Secret> secrets,
-        @Nullable Route route) {
+        @Nullable Route route,
+        List<Destination> receivers) {
+
+    LinkIdentity withReceivers(List<Destination> value) {
+        return new LinkIdentity(
+                self, cluster, group, secret, versions, maxClockDifference, nonces, secrets, route, value);
+    }
 
     LinkIdentity towardsDiscovered(Function<ProcessId, @Nullable Secret> known, @Nullable Route dialed) {
-        return new LinkIdentity(self, cluster, group, null, versions, maxClockDifference, nonces, known, dialed);
+        return new LinkIdentity(
+                self, cluster, group, null, versions, maxClockDifference, nonces, known, dialed, receivers);
     }
 }

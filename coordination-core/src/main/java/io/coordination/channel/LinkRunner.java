@@ -34,6 +34,7 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
     volatile String remote = "";
     volatile long lastHeard;
     volatile int rank;
+    volatile List<String> receivers = List.of();
 
     /** The process at the other end, once it was admitted. */
     volatile @Nullable ProcessId process;
@@ -131,6 +132,7 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
     @Override
     public void admit(ProcessId other) throws LinkRefusedException {
         rank = link.handshake.rank;
+        receivers = link.handshake.receivers();
         listener.admit(other);
         process = other;
     }

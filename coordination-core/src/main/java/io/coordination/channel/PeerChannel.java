@@ -115,6 +115,12 @@ public final class PeerChannel implements Channel, AutoCloseable {
     }
 
     @Override
+    public boolean hasReceiver(String node, Destination destination) {
+        LinkRunner link = membership.link(node);
+        return link != null && link.receivers.contains(destination.name());
+    }
+
+    @Override
     public Subscription watch(Consumer<? super MemberChange> watcher) {
         watchers.add(watcher);
         return () -> watchers.remove(watcher);
@@ -179,7 +185,8 @@ public final class PeerChannel implements Channel, AutoCloseable {
         LinkRunner link = new LinkRunner(
                 route == null ? "" : route.node,
                 opened -> new LinkEvents(opened, route),
-                discovers() ? own.towardsDiscovered(this::secretOf, route) : own,
+                (discovers() ? own.towardsDiscovered(this::secretOf, route) : own)
+                        .withReceivers(List.copyOf(receivers.keySet())),
                 time);
         links.add(link);
         wake(link.due());

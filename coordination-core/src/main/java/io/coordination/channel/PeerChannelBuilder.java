@@ -88,6 +88,6 @@ public final class PeerChannelBuilder {
 
     LinkIdentity identity() {
         return new LinkIdentity(
-                self, cluster, group, secret, VERSIONS, maxClockDifference, new SecureNonces(), null, null);
+                self, cluster, group, secret, VERSIONS, maxClockDifference, new SecureNonces(), null, null, List.of());
     }
 }

@@ -82,6 +82,7 @@ class EncryptedFramesTests {
                 Duration.ofSeconds(1),
                 () -> "nonce of " + self.nodeId(),
                 other -> Secret.of("Sl2dW6TOLeFyjjv0gDUPJeB+IclH0Z4zdvCbPB4WF0I="),
-                route);
+                route,
+                List.of());
     }
 }

@@ -48,6 +48,7 @@ class LinkVersionTests {
                 Duration.ofSeconds(1),
                 () -> "nonce of " + node,
                 null,
-                null);
+                null,
+                List.of());
     }
 }

@@ -355,7 +355,8 @@ class HandshakeTests {
                 Duration.ofSeconds(1),
                 () -> node + System.identityHashCode(drawn) + drawn[0]++,
                 null,
-                null);
+                null,
+                List.of());
     }
 
     private final class End implements Link.Listener {

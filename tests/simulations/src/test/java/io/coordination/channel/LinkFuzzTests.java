@@ -100,7 +100,8 @@ class LinkFuzzTests {
                 Duration.ofSeconds(1),
                 () -> "nonce " + drawn[0]++,
                 null,
-                null);
+                null,
+                List.of());
     }
 
     /** Says frames that are half right at best: it knows everything but the secret. */

@@ -81,7 +81,8 @@ class LinkRunnerTests {
                 Duration.ofSeconds(1),
                 () -> self,
                 null,
-                null);
+                null,
+                List.of());
         return new LinkRunner(dialed, link -> new Ignoring(), identity, time);
     }
 

@@ -44,6 +44,22 @@ class MembershipTests {
     }
 
     @Test
+    void eachEndKnowsTheReceiversOfTheOther() {
+        Destination extra = new Destination("extra");
+        PeerChannel a = channel("a", 1, "a");
+        a.receive(extra, (from, body) -> {});
+        a.start();
+        try (a) {
+            PeerChannel b = started("b", 1);
+            untilUp(a);
+
+            assertThat(b.hasReceiver("a", extra)).isTrue();
+            assertThat(b.hasReceiver("a", new Destination("other"))).isFalse();
+            assertThat(a.hasReceiver("b", extra)).isFalse();
+        }
+    }
+
+    @Test
     void changesThatFollowEachOtherCloselyDoNotPostponeDialing() {
         PeerChannel a = new PeerChannelBuilder(
                         new ProcessId("a", 1), network.transport("a"), network.time(), network.scheduler())

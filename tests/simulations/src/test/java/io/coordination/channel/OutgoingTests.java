@@ -70,7 +70,8 @@ class OutgoingTests {
                 Duration.ofSeconds(1),
                 () -> self,
                 null,
-                null);
+                null,
+                List.of());
         Link link = new Link(dialed, identity, new LinkRunnerTests.Ignoring(), START);
         link.opened(true, START);
         return link;
