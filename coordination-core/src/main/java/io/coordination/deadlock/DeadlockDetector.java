@@ -1,0 +1,139 @@
+package io.coordination.deadlock;
+
+import io.coordination.ProcessId;
+import io.coordination.channel.Body;
+import io.coordination.channel.Channel;
+import io.coordination.channel.Destination;
+import io.coordination.channel.Lane;
+import io.coordination.channel.MalformedMessageException;
+import io.coordination.channel.Member;
+import io.coordination.deadlock.DeadlockMessage.Answer;
+import io.coordination.deadlock.DeadlockMessage.Question;
+import io.coordination.lock.Deadlock;
+import io.coordination.lock.Deadlock.Hold;
+import io.coordination.lock.Deadlock.Wait;
+import io.coordination.lock.LongWaits;
+import io.coordination.lock.Resource;
+import io.coordination.runtime.Stepper;
+import io.coordination.time.Alarm;
+import io.coordination.time.Scheduler;
+import io.coordination.time.TimeSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Breaks deadlocks between linked instances that share a store. While this instance has {@linkplain LongWaits long waits}, it asks all instances twice a
+ * second for the holders that block them. It refuses only its own waits. Losing a message only delays that.
+ *
+ * <p>Threads: any. Blocking: never.
+ */
+public final class DeadlockDetector implements AutoCloseable {
+
+    static final Destination DESTINATION = new Destination("deadlocks");
+
+    private static final long ROUND = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final ProcessId self;
+    private final LongWaits waits;
+    private final Channel channel;
+    private final Stepper stepper;
+
+    // Guarded by the stepper
+    private final KnownHolds known = new KnownHolds();
+    private long nextRound = Alarm.NEVER;
+
+    private DeadlockDetector(ProcessId self, LongWaits waits, Channel channel, TimeSource time, Scheduler scheduler) {
+        this.self = self;
+        this.waits = waits;
+        this.channel = channel;
+        this.stepper = new Stepper(time, scheduler, this::beginRoundIfDue);
+    }
+
+    /**
+     * Starts a detector. This must happen before the channel opens its links.
+     *
+     * @param self the process of the channel and of the lock manager
+     */
+    public static DeadlockDetector start(
+            ProcessId self, LongWaits waits, Channel channel, TimeSource time, Scheduler scheduler) {
+        DeadlockDetector detector = new DeadlockDetector(self, waits, channel, time, scheduler);
+        channel.receive(DESTINATION, detector::received);
+        waits.onLongWait(detector::wake);
+        // A wait may be long already
+        detector.wake();
+        return detector;
+    }
+
+    /** Stops asking. */
+    @Override
+    public void close() {
+        stepper.close();
+    }
+
+    private void wake() {
+        stepper.act(now -> nextRound = nextRound == Alarm.NEVER ? now : nextRound);
+    }
+
+    private long beginRoundIfDue(long now) {
+        if (nextRound <= now) {
+            List<Wait> own = waits.all();
+            nextRound = own.isEmpty() ? Alarm.NEVER : now + ROUND;
+            ask(known.beginRound(own));
+        }
+        return nextRound;
+    }
+
+    private void received(ProcessId from, Body body) throws MalformedMessageException {
+        DeadlockMessage message = DeadlockWire.read(from, body);
+        if (message instanceof Question question) {
+            Answer answer = new Answer(from.incarnation(), question.round(), ownHolds(question.resources()));
+            send(from.nodeId(), DeadlockWire.write(answer));
+        } else if (message instanceof Answer answer && answer.incarnation() == self.incarnation()) {
+            stepper.act(now -> ask(known.answered(answer.round(), answer.holds())));
+        }
+    }
+
+    /** Asks this instance and the others, and refuses own victims. */
+    private void ask(List<Resource> first) {
+        List<Resource> all = new ArrayList<>();
+        for (List<Resource> next = first; !next.isEmpty(); next = known.answered(known.round(), ownHolds(next))) {
+            all.addAll(next);
+        }
+        if (!all.isEmpty()) {
+            Question question = new Question(known.round(), all);
+            stepper.afterwards(() -> sendToAll(DeadlockWire.write(question)));
+        }
+        for (Deadlock deadlock : known.deadlocks()) {
+            if (deadlock.victim().caller().process().equals(self)) {
+                stepper.afterwards(() -> waits.refuseVictim(deadlock));
+            }
+        }
+    }
+
+    private Map<Resource, List<Hold>> ownHolds(List<Resource> resources) {
+        Map<Resource, List<Hold>> found = new LinkedHashMap<>();
+        for (Resource resource : resources) {
+            List<Hold> holds = waits.holdsOf(resource);
+            if (!holds.isEmpty()) {
+                found.put(resource, holds);
+            }
+        }
+        return found;
+    }
+
+    private void sendToAll(List<Body> bodies) {
+        for (Member member : channel.members()) {
+            // An instance without a detector would warn of the message
+            if (member.linked() != null && channel.hasReceiver(member.node(), DESTINATION)) {
+                send(member.node(), bodies);
+            }
+        }
+    }
+
+    private void send(String node, List<Body> bodies) {
+        bodies.forEach(body -> channel.send(node, Lane.DATA, DESTINATION, body));
+    }
+}

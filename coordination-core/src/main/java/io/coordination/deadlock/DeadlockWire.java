@@ -1,0 +1,156 @@
+package io.coordination.deadlock;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.coordination.ProcessId;
+import io.coordination.channel.Body;
+import io.coordination.channel.MalformedMessageException;
+import io.coordination.channel.WireReader;
+import io.coordination.channel.WireWriter;
+import io.coordination.deadlock.DeadlockMessage.Answer;
+import io.coordination.deadlock.DeadlockMessage.Question;
+import io.coordination.lock.Deadlock.Hold;
+import io.coordination.lock.Deadlock.Wait;
+import io.coordination.lock.Holder;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** The messages of detectors as bytes; see {@code docs/wire.md}. */
+final class DeadlockWire {
+
+    /** A question or an answer is split into so many bodies at most. Further entries are left out. */
+    static final int MOST_BODIES = 4;
+
+    private static final int QUESTION = 0;
+    private static final int ANSWER = 1;
+    private static final int MOST_HOLDERS = 64;
+    private static final int LONGEST_THREAD = 128;
+    private static final int LONGEST_ENTRY = 60 * 1024;
+
+    private DeadlockWire() {}
+
+    static List<Body> write(Question question) {
+        return split(question.resources(), DeadlockWire::writeResource, out -> {
+            out.octet(QUESTION);
+            out.number(question.round(), Long.MAX_VALUE);
+        });
+    }
+
+    static List<Body> write(Answer answer) {
+        return split(answer.holds().entrySet(), DeadlockWire::writeHolds, out -> {
+            out.octet(ANSWER);
+            out.number(answer.round(), Long.MAX_VALUE);
+            out.number(answer.incarnation(), Long.MAX_VALUE);
+        });
+    }
+
+    /** An entry is never split, and is left out if it is too long. That can only hide a deadlock. */
+    private static <T> List<Body> split(
+            Collection<T> entries, BiConsumer<WireWriter, T> write, Consumer<WireWriter> header) {
+        List<WireWriter> bodies = new ArrayList<>();
+        for (T entry : entries) {
+            WireWriter trial = new WireWriter(Integer.MAX_VALUE);
+            write.accept(trial, entry);
+            if (trial.length() > LONGEST_ENTRY) {
+                continue;
+            }
+            if (bodies.isEmpty() || bodies.get(bodies.size() - 1).length() + trial.length() > Body.LONGEST) {
+                if (bodies.size() == MOST_BODIES) {
+                    break;
+                }
+                WireWriter next = new WireWriter();
+                header.accept(next);
+                bodies.add(next);
+            }
+            write.accept(bodies.get(bodies.size() - 1), entry);
+        }
+        return bodies.stream().map(WireWriter::body).toList();
+    }
+
+    private static void writeHolds(WireWriter out, Map.Entry<Resource, List<Hold>> entry) {
+        writeResource(out, entry.getKey());
+        List<Hold> holds = entry.getValue().stream().limit(MOST_HOLDERS).toList();
+        out.number(holds.size(), MOST_HOLDERS);
+        for (Hold hold : holds) {
+            Wait wait = hold.holder();
+            out.number(wait.number(), Long.MAX_VALUE);
+            out.signed(wait.deadlineMicros());
+            out.text(sendable(wait.caller().thread()), LONGEST_THREAD);
+            out.number(wait.wanted().size(), LockOptions.MAXIMUM_PERMITS);
+            wait.wanted().forEach(wanted -> writeResource(out, wanted));
+        }
+    }
+
+    /** Cuts the name, and replaces half surrogate pairs. */
+    private static String sendable(String thread) {
+        return new String(
+                thread.substring(0, Math.min(thread.length(), LONGEST_THREAD)).getBytes(UTF_8), UTF_8);
+    }
+
+    private static void writeResource(WireWriter out, Resource resource) {
+        out.text(resource.name(), Resource.LONGEST);
+        out.text(resource.key(), Resource.LONGEST);
+    }
+
+    static DeadlockMessage read(ProcessId from, Body body) throws MalformedMessageException {
+        Reader in = new Reader(body);
+        try {
+            return in.choice(ANSWER) == QUESTION ? in.question() : in.answer(from);
+        } catch (IllegalArgumentException invalid) {
+            throw in.malformed(String.valueOf(invalid.getMessage()));
+        }
+    }
+
+    private static final class Reader extends WireReader {
+
+        Reader(Body body) {
+            super(body);
+        }
+
+        Question question() throws MalformedMessageException {
+            long round = number(Long.MAX_VALUE);
+            List<Resource> resources = new ArrayList<>();
+            while (hasMore()) {
+                resources.add(resource());
+            }
+            return new Question(round, resources);
+        }
+
+        Answer answer(ProcessId from) throws MalformedMessageException {
+            long round = number(Long.MAX_VALUE);
+            long incarnation = number(Long.MAX_VALUE);
+            Map<Resource, List<Hold>> holds = new LinkedHashMap<>();
+            while (hasMore()) {
+                Resource resource = resource();
+                List<Hold> ofResource = new ArrayList<>();
+                for (int left = count(MOST_HOLDERS, 1); left > 0; left--) {
+                    ofResource.add(new Hold(resource, waitOf(from)));
+                }
+                holds.put(resource, ofResource);
+            }
+            return new Answer(incarnation, round, holds);
+        }
+
+        private Wait waitOf(ProcessId process) throws MalformedMessageException {
+            long number = number(Long.MAX_VALUE);
+            long deadline = signed();
+            Holder caller = new Holder(process, text(LONGEST_THREAD));
+            List<Resource> wanted = new ArrayList<>();
+            for (int left = count(LockOptions.MAXIMUM_PERMITS, 1); left > 0; left--) {
+                wanted.add(resource());
+            }
+            return new Wait(caller, number, deadline, wanted);
+        }
+
+        private Resource resource() throws MalformedMessageException {
+            return new Resource(text(Resource.LONGEST), text(Resource.LONGEST));
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package io.coordination.spring.autoconfigure;
+
+import io.coordination.channel.Channel;
+import io.coordination.deadlock.DeadlockDetector;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.LockManagerBuilder;
+import io.coordination.lock.LongWaits;
+import io.coordination.spring.actuate.CoordinationNode;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+
+/** Breaks deadlocks between linked instances. The lock manager itself breaks those within one instance. */
+@AutoConfiguration(after = CoordinationAutoConfiguration.class)
+@ConditionalOnSingleCandidate(Channel.class)
+// With a manager of the application, it is not known whether the linked instances share its store
+@ConditionalOnBean(name = "coordinationLockManager")
+public final class DeadlockDetectionAutoConfiguration {
+
+    @Bean
+    @Lazy(false)
+    @Nullable
+    DeadlockDetector coordinationDeadlockDetector(
+            @Qualifier("coordinationLockManager") DistributedLockManager locks,
+            CoordinationNode node,
+            Channel channel,
+            OwnProcess own) {
+        // An aspect of the application may have put a proxy around the manager
+        DistributedLockManager built =
+                AopProxyUtils.getSingletonTarget(locks) instanceof DistributedLockManager target ? target : locks;
+        LongWaits waits = LockManagerBuilder.longWaitsOf(built).orElse(null);
+        // With the local store, equal resources of two instances are different locks
+        return waits == null || node.store().equals("local")
+                ? null
+                : DeadlockDetector.start(own.id(), waits, channel, own.time(), own.scheduler());
+    }
+}

@@ -1,0 +1,130 @@
+package io.coordination.spring.autoconfigure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.annotation.WithLock;
+import io.coordination.deadlock.DeadlockDetector;
+import io.coordination.jdbc.CopiesOnAStore;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.LockDeadlockException;
+import io.coordination.lock.Resource;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CyclicBarrier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+class DeadlockDetectionTests {
+
+    @RegisterExtension
+    final CopiesOnAStore copies = new CopiesOnAStore();
+
+    private final CyclicBarrier both = new CyclicBarrier(2);
+
+    @ParameterizedTest
+    @CsvSource({"REDIS, true", "POSTGRESQL, false"})
+    void oneOfTwoOppositeTransfersOnTwoCopiesIsRefused(String store, boolean direct) {
+        String links = "--coordination.peers.direct=" + direct;
+        assertOneVictim(
+                copies.start(store, List.of(Bank.class), links, "--coordination.node-id=left"),
+                copies.start(
+                        store,
+                        List.of(Bank.class),
+                        links,
+                        "--coordination.node-id=right",
+                        "--spring.main.lazy-initialization=true"));
+    }
+
+    @Test
+    void oneOfTwoOppositeTransfersOnTwoVotersIsRefused() {
+        try (Instances voters = new Instances(Bank.class, WebApplicationType.NONE)) {
+            voters.startAll();
+
+            assertOneVictim(voters.instance("box-a"), voters.instance("box-b"));
+        }
+    }
+
+    @Test
+    void linkedInstancesWithLocalStoresHaveNoDetector() {
+        try (Instances members = new Instances(Bank.class, WebApplicationType.NONE, "--coordination.store=local")) {
+            assertThat(members.start("box-a")
+                            .getBeanProvider(DeadlockDetector.class)
+                            .getIfAvailable())
+                    .isNull();
+        }
+    }
+
+    private void assertOneVictim(ApplicationContext left, ApplicationContext right) {
+        List<CompletableFuture<Object>> transfers = List.of(transfer(left, "1", "2"), transfer(right, "2", "1"));
+
+        assertThat(transfers.stream().map(CompletableFuture::join).filter(outcome -> !outcome.equals("done")))
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        LockDeadlockException.class,
+                        refused -> assertThat(refused)
+                                .hasMessageContaining(
+                                        left.getBean(OwnProcess.class).id().toString())
+                                .hasMessageContaining(
+                                        right.getBean(OwnProcess.class).id().toString()));
+        assertThat(deadlocks(left) + deadlocks(right)).isEqualTo(1);
+    }
+
+    private CompletableFuture<Object> transfer(ApplicationContext instance, String from, String to) {
+        Accounts accounts = instance.getBean(Accounts.class);
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return accounts.transfer(from, to, both);
+                    } catch (Exception failed) {
+                        return failed;
+                    }
+                },
+                task -> new Thread(task).start());
+    }
+
+    private static double deadlocks(ApplicationContext instance) {
+        return instance.getBean(MeterRegistry.class)
+                .get("coordination.lock.deadlocks")
+                .tag("name", "account")
+                .counter()
+                .count();
+    }
+
+    static class Accounts {
+        private final DistributedLockManager locks;
+
+        Accounts(DistributedLockManager locks) {
+            this.locks = locks;
+        }
+
+        @WithLock(name = "account", key = "#p0")
+        public String transfer(String from, String to, CyclicBarrier both) throws Exception {
+            both.await();
+            Resource target = Resource.of("account", to);
+            return locks.call(target, locks.optionsFor(target), lease -> "done");
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class Bank {
+        @Bean
+        Accounts accounts(DistributedLockManager locks) {
+            return new Accounts(locks);
+        }
+
+        @Bean
+        SimpleMeterRegistry registry() {
+            return new SimpleMeterRegistry();
+        }
+    }
+}

@@ -1,0 +1,262 @@
+package io.coordination.deadlock;
+
+import io.coordination.ProcessId;
+import io.coordination.channel.SimulatedLinks;
+import io.coordination.lock.Deadlock;
+import io.coordination.lock.Deadlock.Hold;
+import io.coordination.lock.Deadlock.Wait;
+import io.coordination.lock.Holder;
+import io.coordination.lock.LongWaits;
+import io.coordination.lock.Resource;
+import io.coordination.test.VirtualTime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+
+/**
+ * Threads of several instances take random locks and permits, and some give up their waits. The shipped detectors talk over faulty links. The walk
+ * knows all holders, and checks each victim. Then faults stop: all threads must end, and the detectors must fall silent.
+ */
+final class DeadlockWalk {
+
+    private static final List<Resource> PERMITS = List.of(Resource.of("pool", "0"), Resource.of("pool", "1"));
+
+    private final long seed;
+    private final SplittableRandom random;
+    private final VirtualTime time = new VirtualTime();
+    private final SimulatedLinks links;
+    private final List<Instance> instances = new ArrayList<>();
+    private final List<Caller> callers = new ArrayList<>();
+    private final Map<Resource, Caller> holders = new HashMap<>();
+    private final List<String> violations = new ArrayList<>();
+    private final int locks;
+    private final long longWaitMillis;
+    private boolean isHealed;
+    private long waits;
+
+    int victims;
+    int victimsOfKnots;
+    int abandonedWaits;
+
+    DeadlockWalk(long seed) {
+        this.seed = seed;
+        random = new SplittableRandom(seed);
+        links = new SimulatedLinks(time, random.split(), random.nextInt(3) * 0.15, 0.1, 0.05);
+        locks = random.nextInt(2, 7);
+        // With a short limit, more answers describe waits that have ended
+        longWaitMillis = random.nextBoolean() ? 1500 : 50;
+        IntStream.range(0, random.nextInt(2, 5)).forEach(number -> instances.add(new Instance("node" + number)));
+    }
+
+    DeadlockWalk run() {
+        instances.forEach(instance -> links.connect(instance.end));
+        callers.forEach(Caller::pause);
+        for (int second = 0; second < 60; second++) {
+            SimulatedLinks.End end = instances.get(random.nextInt(instances.size())).end;
+            if (random.nextInt(8) == 0 && !end.isFrozen()) {
+                end.freeze(Duration.ofMillis(random.nextInt(5_000)));
+            }
+            time.advance(Duration.ofSeconds(1));
+        }
+        isHealed = true;
+        links.heal();
+        time.advance(Duration.ofMinutes(3));
+        require(holders.isEmpty(), "a deadlock was not broken");
+        require(time.scheduled() == 0, "a detector goes on without a long wait");
+        if (!violations.isEmpty()) {
+            throw new AssertionError(violations.get(0));
+        }
+        return this;
+    }
+
+    /** Does not throw, as a detector would only log that. */
+    private void require(boolean holds, String violation) {
+        if (!holds) {
+            violations.add(violation + "\nseed " + seed + ", at " + time.nanos() / 1_000_000 + " ms");
+        }
+    }
+
+    private void after(long millis, Runnable event) {
+        time.at(time.nanos() + millis * 1_000_000, event);
+    }
+
+    /** The threads that a thread waits for, also through others, if all of them are blocked and it is one of them; else none. */
+    private Set<Caller> deadlockOf(Caller caller) {
+        List<Caller> reached = new ArrayList<>(List.of(caller));
+        Set<Caller> blockers = new LinkedHashSet<>();
+        for (int i = 0; i < reached.size(); i++) {
+            Wait wait = reached.get(i).wait;
+            if (wait == null) {
+                return Set.of();
+            }
+            wait.wanted().stream().map(holders::get).filter(blockers::add).forEach(reached::add);
+        }
+        return blockers.contains(caller) ? blockers : Set.of();
+    }
+
+    private final class Instance implements LongWaits {
+        final SimulatedLinks.End end;
+        final long clockErrorMicros = random.nextLong(-2_000_000, 2_000_000);
+        Runnable listener;
+
+        Instance(String node) {
+            end = links.join(new ProcessId(node, 1), false);
+            IntStream.range(0, random.nextInt(1, 4)).forEach(number -> callers.add(new Caller(this)));
+            DeadlockDetector.start(end.process, this, end, time, time);
+        }
+
+        @Override
+        public void onLongWait(Runnable value) {
+            listener = value;
+        }
+
+        @Override
+        public List<Wait> all() {
+            return callers.stream()
+                    .filter(this::waitsLong)
+                    .map(caller -> caller.wait)
+                    .toList();
+        }
+
+        @Override
+        public List<Hold> holdsOf(Resource resource) {
+            Caller holder = holders.get(resource);
+            return holder != null && waitsLong(holder) ? List.of(new Hold(resource, holder.wait)) : List.of();
+        }
+
+        private boolean waitsLong(Caller caller) {
+            return caller.instance == this && caller.isWaitLong;
+        }
+
+        @Override
+        public void refuseVictim(Deadlock deadlock) {
+            callers.stream()
+                    .filter(caller -> waitsLong(caller) && deadlock.victim().equals(caller.wait))
+                    .findFirst()
+                    .ifPresent(victim -> {
+                        require(victim.wasDeadlocked, "a victim was never deadlocked");
+                        require(!victim.wasRescued, "a deadlock has a second victim");
+                        deadlockOf(victim).forEach(member -> member.wasRescued = true);
+                        victims++;
+                        victimsOfKnots += deadlock.holds().stream()
+                                        .anyMatch(hold -> hold.holder().wanted().size() > 1)
+                                ? 1
+                                : 0;
+                        victim.giveUp();
+                    });
+        }
+    }
+
+    private final class Caller {
+        final Instance instance;
+        Wait wait;
+        boolean isWaitLong;
+
+        /** Whether its present wait was ever in a deadlock. */
+        boolean wasDeadlocked;
+
+        /** Whether its last deadlock had another victim. */
+        boolean wasRescued;
+
+        Caller(Instance instance) {
+            this.instance = instance;
+        }
+
+        void pause() {
+            after(random.nextInt(600), this::goOn);
+        }
+
+        private void goOn() {
+            long held = holders.values().stream().filter(this::equals).count();
+            if (held > 0 && (isHealed || random.nextInt(4) < held)) {
+                releaseAll();
+            } else if (!isHealed) {
+                int lock = random.nextInt(locks + 1);
+                take(lock == locks ? PERMITS : List.of(Resource.named("lock" + lock)), held > 0);
+            }
+        }
+
+        private void take(List<Resource> wanted, boolean isHolder) {
+            Resource free = wanted.stream()
+                    .filter(each -> !holders.containsKey(each))
+                    .findFirst()
+                    .orElse(null);
+            if (free != null) {
+                holders.put(free, this);
+                pause();
+            } else if (wanted.stream().map(holders::get).anyMatch(this::equals)) {
+                pause();
+            } else {
+                block(wanted, isHolder);
+            }
+        }
+
+        private void block(List<Resource> wanted, boolean isHolder) {
+            long deadline = time.micros() + instance.clockErrorMicros + random.nextLong(30_000_000);
+            Wait begun = new Wait(new Holder(instance.end.process, "worker"), waits++, deadline, wanted);
+            wait = begun;
+            Set<Caller> deadlock = deadlockOf(this);
+            if (!deadlock.isEmpty() && deadlock.stream().allMatch(member -> member.instance == instance)) {
+                // As the lock manager does
+                giveUp();
+                return;
+            }
+            for (Caller member : deadlock) {
+                member.wasDeadlocked = true;
+                member.wasRescued = false;
+            }
+            after(longWaitMillis, () -> {
+                if (isHolder && begun.equals(wait)) {
+                    isWaitLong = true;
+                    instance.listener.run();
+                }
+            });
+            after(random.nextInt(random.nextBoolean() ? 3_000 : 60_000), () -> {
+                if (!isHealed && begun.equals(wait)) {
+                    abandonedWaits++;
+                    giveUp();
+                }
+            });
+        }
+
+        /** A caller of {@code tryAcquire} may keep its locks. */
+        void giveUp() {
+            endWait();
+            after(random.nextInt(50), random.nextBoolean() ? this::releaseAll : this::pause);
+        }
+
+        private void endWait() {
+            wait = null;
+            isWaitLong = false;
+            wasDeadlocked = false;
+            wasRescued = false;
+        }
+
+        private void releaseAll() {
+            List<Resource> held = holders.keySet().stream()
+                    .filter(resource -> holders.get(resource) == this)
+                    .sorted(Comparator.comparing(Resource::toString))
+                    .toList();
+            for (Resource resource : held) {
+                holders.remove(resource);
+                callers.stream()
+                        .filter(caller ->
+                                caller.wait != null && caller.wait.wanted().contains(resource))
+                        .min(Comparator.comparingLong(caller -> caller.wait.number()))
+                        .ifPresent(next -> {
+                            holders.put(resource, next);
+                            next.endWait();
+                            next.pause();
+                        });
+            }
+            pause();
+        }
+    }
+}

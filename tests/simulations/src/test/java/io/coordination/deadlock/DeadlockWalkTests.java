@@ -1,0 +1,67 @@
+package io.coordination.deadlock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.Mutant;
+import io.coordination.Mutation;
+import io.coordination.lock.DeadlockSearch;
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** {@code -Dwalk.seeds=N} runs more walks than the default, and {@code -Dwalk.seed=N} runs one. */
+class DeadlockWalkTests {
+
+    private static final int SEEDS = Integer.getInteger("walk.seeds", 200);
+
+    @Test
+    void eachDeadlockIsBrokenWithOneVictimThatWasInIt() {
+        Long one = Long.getLong("walk.seed");
+        if (one != null) {
+            new DeadlockWalk(one).run();
+            return;
+        }
+        List<int[]> counts = LongStream.range(0, SEEDS)
+                .mapToObj(seed -> new DeadlockWalk(seed).run())
+                .map(walk -> new int[] {walk.victims, walk.victimsOfKnots, walk.abandonedWaits})
+                .toList();
+
+        assertThat(counts.stream().mapToInt(each -> each[0]).sum())
+                .as("victims")
+                .isGreaterThan(SEEDS);
+        assertThat(counts.stream().mapToInt(each -> each[1]).sum())
+                .as("victims of knots")
+                .isGreaterThan(SEEDS / 20);
+        assertThat(counts.stream().mapToInt(each -> each[2]).sum())
+                .as("abandoned waits")
+                .isGreaterThan(SEEDS);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("mutations")
+    void aWeakenedRuleIsNoticed(Mutation mutation) {
+        mutation.assertNoticedWithin(1_000, seed -> new DeadlockWalk(seed).run());
+    }
+
+    static Stream<Mutation> mutations() {
+        return Stream.of(
+                new Mutation(
+                        "a deadlock needs no confirmation",
+                        "a victim was never deadlocked",
+                        Mutant.of(KnownHolds.class, "return oldestQuestion > allKnownIn;", "return true;")),
+                new Mutation(
+                        "each instance chooses its own victim",
+                        "a deadlock has a second victim",
+                        Mutant.of(
+                                DeadlockSearch.class,
+                                "Wait victim =",
+                                "Wait victim = member.wait != null ? member.wait : ")),
+                new Mutation(
+                        "only a new long wait begins a round",
+                        "a deadlock was not broken",
+                        Mutant.of(DeadlockDetector.class, "own.isEmpty() ? Alarm.NEVER : now + ROUND", "Alarm.NEVER")));
+    }
+}
