@@ -97,4 +97,10 @@ public @interface WithLock {
 
     /** {@return for how long others are kept out at least, though the method was quicker; see {@link SchedulerLock}} */
     String minimumHold() default "";
+
+    /**
+     * {@return how many callers may be inside at once for each key, on all instances together; from 1 to 1,000} All methods that use a lock name must
+     * have the same number.
+     */
+    int permits() default 1;
 }

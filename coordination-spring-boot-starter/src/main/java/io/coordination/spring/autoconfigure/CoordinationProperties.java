@@ -288,6 +288,7 @@ public record CoordinationProperties(
      * @param onStoreFailure Whether a call fails, is skipped, or runs without its lock when the store does not answer.
      * @param minimumHold Least time for which a lock stays taken, even if its holder finishes earlier.
      * @param renew Whether leases renew themselves until they are released.
+     * @param permits How many callers may hold the lock at once for each key, on all instances together; from 1 to 1000.
      */
     @ConfigurationPropertiesSource
     public record NamedLock(
@@ -300,7 +301,38 @@ public record CoordinationProperties(
             @Nullable WhenBusy whenBusy,
             @Nullable OnStoreFailure onStoreFailure,
             @Nullable Duration minimumHold,
-            @Nullable Boolean renew) {}
+            @Nullable Boolean renew,
+            @Nullable Integer permits) {
+
+        @ConstructorBinding
+        public NamedLock {}
+
+        /** Creates settings that give no number of permits. */
+        public NamedLock(
+                @Nullable Duration lease,
+                @Nullable Duration waitAtMost,
+                @Nullable Duration retryInterval,
+                @Nullable Integer maxRetries,
+                @Nullable Duration maximumHold,
+                @Nullable OnLost onLost,
+                @Nullable WhenBusy whenBusy,
+                @Nullable OnStoreFailure onStoreFailure,
+                @Nullable Duration minimumHold,
+                @Nullable Boolean renew) {
+            this(
+                    lease,
+                    waitAtMost,
+                    retryInterval,
+                    maxRetries,
+                    maximumHold,
+                    onLost,
+                    whenBusy,
+                    onStoreFailure,
+                    minimumHold,
+                    renew,
+                    null);
+        }
+    }
 
     /**
      * How a database is used.

@@ -69,6 +69,7 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
         acceptedIfSet(path + ".max-retries", lock.maxRetries(), any::withMaxRetries);
         acceptedIfSet(path + ".maximum-hold", lock.maximumHold(), any::withMaximumHold);
         acceptedIfSet(path + ".minimum-hold", lock.minimumHold(), any::withMinimumHold);
+        acceptedIfSet(path + ".permits", lock.permits(), any::withPermits);
     }
 
     private void checkExecutor(OperationProperties operations) {

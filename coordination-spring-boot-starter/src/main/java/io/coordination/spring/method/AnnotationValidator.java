@@ -30,6 +30,7 @@ final class AnnotationValidator implements SmartInitializingSingleton {
     private final ConfiguredLocks configured;
     private final ListenerMethods listeners;
     private final DefaultNames derived;
+    private final PermitsByName permits = new PermitsByName();
     private final OperationGraph operations = new OperationGraph();
     private final List<String> annotatedBeans = new ArrayList<>();
     private final Set<String> names = new TreeSet<>();
@@ -125,6 +126,7 @@ final class AnnotationValidator implements SmartInitializingSingleton {
                 AnnotatedMethod read = reader.read(method, type, found);
                 if (read.lock() != null) {
                     names.add(read.lock().name());
+                    permits.check(read.lock().name(), read.lock().options().permits(), place, found);
                 }
                 derived.check(read, method, beanName, place, found);
                 if (read.declared() != null) {

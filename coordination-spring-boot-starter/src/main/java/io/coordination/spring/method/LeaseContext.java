@@ -12,18 +12,20 @@ import reactor.util.context.ContextView;
  */
 final class LeaseContext {
 
-    private record Right(Lease lease, @Nullable Right outer) {}
+    /** @param requested differs from the resource of the lease if that is a permit */
+    private record Right(
+            Resource requested, Lease lease, @Nullable Right outer) {}
 
     private LeaseContext() {}
 
-    static Context with(Context context, Lease lease) {
+    static Context with(Context context, Resource requested, Lease lease) {
         Right outer = context.getOrDefault(Right.class, null);
-        return context.put(Lease.class, lease).put(Right.class, new Right(lease, outer));
+        return context.put(Lease.class, lease).put(Right.class, new Right(requested, lease, outer));
     }
 
     static @Nullable Lease find(ContextView context, Resource resource) {
         Right right = context.getOrDefault(Right.class, null);
-        while (right != null && !right.lease().resource().equals(resource)) {
+        while (right != null && !right.requested().equals(resource)) {
             right = right.outer();
         }
         return right == null ? null : right.lease();

@@ -23,9 +23,36 @@ public record LockSettings(
         @Nullable Boolean renew,
         @Nullable Duration minimumHold,
         @Nullable WhenBusy whenBusy,
-        @Nullable OnStoreFailure onStoreFailure) {
+        @Nullable OnStoreFailure onStoreFailure,
+        @Nullable Integer permits) {
 
     static final LockSettings NONE = new LockSettings(null, null, null, null, null, null, null, null, null, null);
+
+    /** Creates settings that give no number of permits. */
+    public LockSettings(
+            @Nullable Duration lease,
+            @Nullable Duration waitAtMost,
+            @Nullable Duration retryInterval,
+            @Nullable Integer maxRetries,
+            @Nullable Duration maximumHold,
+            @Nullable OnLost onLost,
+            @Nullable Boolean renew,
+            @Nullable Duration minimumHold,
+            @Nullable WhenBusy whenBusy,
+            @Nullable OnStoreFailure onStoreFailure) {
+        this(
+                lease,
+                waitAtMost,
+                retryInterval,
+                maxRetries,
+                maximumHold,
+                onLost,
+                renew,
+                minimumHold,
+                whenBusy,
+                onStoreFailure,
+                null);
+    }
 
     /** These settings, filled up with more general ones. */
     LockSettings over(LockSettings general) {
@@ -39,7 +66,8 @@ public record LockSettings(
                 first(renew, general.renew),
                 first(minimumHold, general.minimumHold),
                 first(whenBusy, general.whenBusy),
-                first(onStoreFailure, general.onStoreFailure));
+                first(onStoreFailure, general.onStoreFailure),
+                first(permits, general.permits));
     }
 
     // Retries of this source go before a wait of a more general one
@@ -56,7 +84,8 @@ public record LockSettings(
                 maximumHold == null ? defaults.maximumHold() : maximumHold,
                 onLost == null ? defaults.onLost() : onLost,
                 renew == null ? defaults.renew() : renew,
-                minimumHold == null ? defaults.minimumHold() : minimumHold);
+                minimumHold == null ? defaults.minimumHold() : minimumHold,
+                permits == null ? defaults.permits() : permits);
     }
 
     private static <T> @Nullable T first(@Nullable T specific, @Nullable T general) {

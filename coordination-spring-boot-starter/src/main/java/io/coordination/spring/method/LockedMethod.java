@@ -116,7 +116,8 @@ record LockedMethod(
                 attributes.single("renew", annotation.renew()),
                 attributes.duration("minimumHold", annotation.minimumHold(), any::withMinimumHold),
                 attributes.single("whenBusy", annotation.whenBusy()),
-                attributes.single("onStoreFailure", annotation.onStoreFailure()));
+                attributes.single("onStoreFailure", annotation.onStoreFailure()),
+                attributes.valid("permits", annotation.permits(), any::withPermits));
     }
 
     private void checkPolicies(List<String> problems) {

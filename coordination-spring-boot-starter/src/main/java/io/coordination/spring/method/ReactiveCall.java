@@ -4,6 +4,7 @@ import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.OnLost;
+import io.coordination.lock.Resource;
 import org.aopalliance.intercept.MethodInvocation;
 import org.springframework.aop.ProxyMethodInvocation;
 import reactor.core.publisher.Flux;
@@ -22,13 +23,14 @@ record ReactiveCall(LockedMethod method) implements MethodCall {
 
     private Flux<Object> values(ProxyMethodInvocation call, ContextView context) {
         SubscriptionLease lease = new SubscriptionLease();
-        Mono<Lease> acquisition = lease.acquire(method.resource(call), method, context)
+        Resource resource = method.resource(call);
+        Mono<Lease> acquisition = lease.acquire(resource, method, context)
                 .onErrorResume(
                         LockNotAcquiredException.class,
                         refused -> method.skips(refused) ? Mono.empty() : Mono.error(refused));
         return Flux.usingWhen(
                         acquisition,
-                        held -> body(call, held).contextWrite(inside -> LeaseContext.with(inside, held)),
+                        held -> body(call, held).contextWrite(inside -> LeaseContext.with(inside, resource, held)),
                         ReactiveCall::release,
                         ReactiveCall::releaseAfter,
                         ReactiveCall::release)

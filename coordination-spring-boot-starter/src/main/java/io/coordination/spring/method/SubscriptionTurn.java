@@ -89,11 +89,12 @@ final class SubscriptionTurn {
     /** The Reactor context of the method's publisher. */
     Context within(Context context, OperationContext operation) {
         Context inside = context.put(OperationContext.class, operation);
-        return method.lock() == null
+        LockedMethod lock = method.lock();
+        return lock == null
                 ? inside
                 : operation
                         .lease()
-                        .map(lease -> LeaseContext.with(inside, lease))
+                        .map(lease -> LeaseContext.with(inside, lock.resource(call.invocation()), lease))
                         .orElse(inside);
     }
 

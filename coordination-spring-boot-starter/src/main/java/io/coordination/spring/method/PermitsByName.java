@@ -1,0 +1,22 @@
+package io.coordination.spring.method;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Finds methods that use one lock name with different numbers of permits. The larger number would break the limit of the other method. */
+final class PermitsByName {
+    private record Use(String place, int permits) {}
+
+    private final Map<String, Use> firstUses = new HashMap<>();
+
+    void check(String name, int permits, String place, List<String> problems) {
+        Use first = firstUses.putIfAbsent(name, new Use(place, permits));
+        if (first != null && first.permits() != permits) {
+            problems.add("the lock \"" + name + "\" has permits = " + permits + " here, but permits = "
+                    + first.permits() + " on " + first.place()
+                    + ". All uses of a name must have the same number. Change one of them, or set coordination.locks.names["
+                    + name + "].permits.");
+        }
+    }
+}
