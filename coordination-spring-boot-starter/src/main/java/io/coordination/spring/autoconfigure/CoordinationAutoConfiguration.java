@@ -168,7 +168,8 @@ public final class CoordinationAutoConfiguration {
                 lock.renew(),
                 lock.minimumHold(),
                 lock.whenBusy(),
-                lock.onStoreFailure());
+                lock.onStoreFailure(),
+                lock.permits());
     }
 
     private static @Nullable LeaseStore theOnly(ObjectProvider<LeaseStore> stores) {
