@@ -355,6 +355,8 @@
                             <excludes>
                                 <exclude>${internal.types}</exclude>
                                 <exclude>${hidden.types}</exclude>
+                                <!-- An attribute with a default breaks no program, but is reported as an abstract method -->
+                                <exclude>io.coordination.annotation.WithLock#permits()</exclude>
                                 <!-- Of no use without an internal type -->
                                 <exclude>io.coordination.peer.PeerLeaseStore#receive(io.coordination.peer.Envelope)</exclude>
                                 <exclude>io.coordination.peer.PeerLeaseStoreBuilder#PeerLeaseStoreBuilder(io.coordination.ProcessId,io.coordination.peer.PeerGroup,io.coordination.time.TimeSource,io.coordination.time.Scheduler,java.util.function.Consumer)</exclude>
