@@ -150,6 +150,13 @@ final class LeaseHandle implements Lease {
         }
     }
 
+    /** As {@link #close}, for a lease under which no work was done. If this is the last handle, the minimum hold does not apply. */
+    void closeUnused() {
+        if (CLOSED.compareAndSet(this, 0, 1) && grant.closeHandle()) {
+            step((lock, now) -> lock.giveUp(grant.waiter, now));
+        }
+    }
+
     @Override
     public boolean closeAndWait() {
         CompletableFuture<Boolean> confirmation = closeForConfirmation();

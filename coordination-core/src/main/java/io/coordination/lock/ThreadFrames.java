@@ -42,7 +42,14 @@ final class ThreadFrames {
     @Nullable
     Lease innermost() {
         Frame frame = open.get().innermost;
-        return frame == null ? null : frame.lease;
+        return frame == null ? null : frame.current;
+    }
+
+    /** Lets a group be the current lease while the frame of its last lease is the innermost one. */
+    static void setCurrent(LeaseFrame frame, Lease group) {
+        if (frame instanceof Frame own) {
+            own.current = group;
+        }
     }
 
     /** Counts a handle that the calling thread has acquired. Returns the counter to raise when it is closed. */
@@ -89,6 +96,7 @@ final class ThreadFrames {
     private static final class Frame implements LeaseFrame, GrantFrames.Entry {
 
         final LeaseHandle lease;
+        private Lease current;
         private final RunningBody body = new RunningBody();
         private final @Nullable Consumer<LeaseLoss> interrupter;
 
@@ -102,6 +110,7 @@ final class ThreadFrames {
         Frame(LeaseHandle lease, Open frames) {
             this.frames = frames;
             this.lease = lease;
+            this.current = lease;
             this.interrupter =
                     lease.grant().waiter.options.onLost() == OnLost.INTERRUPT ? loss -> body.interrupt() : null;
             if (interrupter != null) {
