@@ -1,6 +1,9 @@
 package io.coordination.lock;
 
+import io.coordination.runtime.SystemTimeSource;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -18,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Threads: every method may be called from any thread, virtual ones included. Blocking: {@code acquire}, {@code
- * tryAcquire}, {@code call} and {@code run} block the calling thread until the lease is obtained or the wait ends; an
+ * tryAcquire}, {@code call}, {@code run} and their forms for several resources block the calling thread until the lease is obtained or the wait ends; an
  * interrupt ends the wait at once and leaves nothing behind. Re-entry: within {@link #call}, {@link #run} or a {@link
  * LeaseFrame}, acquiring the same resource on the same thread returns another handle on the same grant; elsewhere a second
  * acquisition waits for the first.
@@ -81,7 +84,70 @@ public interface DistributedLockManager extends AutoCloseable {
     <T extends @Nullable Object> CompletableFuture<T> callAsync(
             Resource resource, LockOptions options, Function<? super Lease, ? extends CompletionStage<T>> body);
 
-    /** {@return the lease of the innermost frame of the calling thread} */
+    /**
+     * Obtains the leases of all resources, or of none, within one deadline. The result stands for all of them; see {@link Lease#byResource()}. Each
+     * resource re-enters as with {@link #acquire}. An interrupt ends the wait.
+     *
+     * @throws LockNotAcquiredException if one resource was not acquired; the others are released
+     * @throws LeaseLostException if a lease was lost during the wait for a later one; the others are released
+     */
+    default Lease acquireAll(LockSet locks) throws InterruptedException {
+        return BlockingGroupAcquisition.acquire(locks, new SystemTimeSource(), this::acquire);
+    }
+
+    /** As {@link #acquireAll(LockSet)} with {@link #optionsFor} each resource. */
+    default Lease acquireAll(Collection<Resource> resources) throws InterruptedException {
+        return acquireAll(LockSet.of(resources, this::optionsFor));
+    }
+
+    /** As {@link #acquireAll(LockSet)} without blocking, and without re-entry. Cancelling the future ends the wait, and releases the leases. */
+    default CompletableFuture<Lease> acquireAllAsync(LockSet locks) {
+        return acquireAllAsync(locks, Map.of());
+    }
+
+    /**
+     * As {@link #acquireAllAsync(LockSet)}, for asynchronous work that already holds locks.
+     *
+     * @param held such as {@link Lease#byResource()} of the outer work; these resources re-enter, unless their lease was released
+     */
+    default CompletableFuture<Lease> acquireAllAsync(LockSet locks, Map<Resource, Lease> held) {
+        return AsyncGroupAcquisition.acquire(locks, held, new SystemTimeSource(), this::acquireAsync);
+    }
+
+    /** As {@link #call}, under the lease that {@link #acquireAll(LockSet)} returns. */
+    @SuppressWarnings("try") // the frame is only closed
+    default <T extends @Nullable Object, X extends Exception> T callAll(LockSet locks, LockedBody<T, X> body)
+            throws InterruptedException, X {
+        Lease lease = acquireAll(locks);
+        try (LeaseFrame frame = lease.enter()) {
+            return body.run(lease);
+        } finally {
+            lease.closeAndWait();
+        }
+    }
+
+    /** As {@link #callAll} with no result. */
+    @SuppressWarnings("NullAway") // on JDK 17 NullAway does not see that the type argument is nullable
+    default <X extends Exception> void runAll(LockSet locks, LockedRun<X> body) throws InterruptedException, X {
+        this.<@Nullable Void, X>callAll(locks, lease -> {
+            body.run(lease);
+            return null;
+        });
+    }
+
+    /** As {@link #callAll} with {@link #optionsFor} each resource and no result. */
+    default <X extends Exception> void runAll(Collection<Resource> resources, LockedRun<X> body)
+            throws InterruptedException, X {
+        runAll(LockSet.of(resources, this::optionsFor), body);
+    }
+
+    /** As {@link #callAsync}, under the lease that {@link #acquireAllAsync(LockSet)} returns. */
+    default <T extends @Nullable Object> CompletableFuture<T> callAllAsync(
+            LockSet locks, Function<? super Lease, ? extends CompletionStage<T>> body) {
+        return AsyncCall.run(acquireAllAsync(locks), body);
+    }
+
+    /** {@return the lease of the innermost frame of the calling thread} If that call has locked several resources, it stands for all of them. */
     Optional<Lease> current();
 
     /** Throws {@link LeaseLostException} if the calling thread runs in the frame of a lost lease. Leases that were released early do not count. */

@@ -1,6 +1,7 @@
 package io.coordination.lock;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -9,6 +10,9 @@ import java.util.function.Consumer;
  *
  * <p>A lease renews itself until it is closed or its maximum hold has passed. It can end before: the machine pauses, the network or the store fails.
  * Then {@link #token()} protects the data, and {@link #ensureHeld()} and {@link #onLost} tell the holder.
+ *
+ * <p>A call that locks several resources has one lease for all of them. It is lost as soon as one of them is lost, and closing it releases all.
+ * {@link #byResource()} has the single leases. {@link #resource()} and {@link #token()} describe only the first one.
  *
  * <p>Threads: any. Blocking: only {@link #closeAndWait}.
  */
@@ -20,6 +24,14 @@ public interface Lease extends AutoCloseable {
 
     /** {@return the number of this grant; higher than those of all earlier grants of the resource} */
     FencingToken token();
+
+    /**
+     * {@return the lease of each resource that the call has locked, in the order of acquisition} Each has its own token. The map cannot be changed,
+     * and has one entry if the call has locked one resource.
+     */
+    default Map<Resource, Lease> byResource() {
+        return Map.of(resource(), this);
+    }
 
     /** {@return the present state, by the clocks of this machine; asks no other process} */
     LeaseState state();

@@ -1,0 +1,112 @@
+package io.coordination.lock;
+
+import io.coordination.time.TimeSource;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Acquires a {@link LockSet} without a thread, one resource after the other. */
+@SuppressWarnings("FutureReturnValueIgnored") // the outcome of each stage that is added here goes to the result
+final class AsyncGroupAcquisition {
+    private final BiFunction<Resource, LockOptions, CompletableFuture<Lease>> single;
+    private final Map<Resource, Lease> held;
+    private final GroupAcquisition group;
+    private final CompletableFuture<Lease> result = new CompletableFuture<>();
+    private volatile @Nullable CompletableFuture<Lease> pending;
+    private volatile boolean isStopped;
+
+    private AsyncGroupAcquisition(
+            LockSet locks,
+            Map<Resource, Lease> held,
+            TimeSource time,
+            BiFunction<Resource, LockOptions, CompletableFuture<Lease>> single) {
+        this.single = single;
+        this.held = held;
+        this.group = new GroupAcquisition(locks, held.keySet(), time, this::stop);
+    }
+
+    /**
+     * @param held leases that are re-entered instead of acquired
+     * @param single acquires one resource, as {@code acquireAsync} of a manager does
+     */
+    static CompletableFuture<Lease> acquire(
+            LockSet locks,
+            Map<Resource, Lease> held,
+            TimeSource time,
+            BiFunction<Resource, LockOptions, CompletableFuture<Lease>> single) {
+        if (locks.isPlainLock() && !held.containsKey(locks.resources().get(0))) {
+            return single.apply(locks.resources().get(0), locks.options().get(0));
+        }
+        AsyncGroupAcquisition acquisition = new AsyncGroupAcquisition(locks, held, time, single);
+        acquisition.result.whenComplete((lease, failure) -> acquisition.stop());
+        acquisition.proceed();
+        return acquisition.result;
+    }
+
+    /** Ends the wait, from any thread. The leases are given back when the pending request has ended. */
+    private void stop() {
+        isStopped = true;
+        CompletableFuture<Lease> request = pending;
+        if (request != null) {
+            request.cancel(false);
+        }
+    }
+
+    /** Loops over the requests that are answered at once: a chain of 1,000 stages could overflow the stack. */
+    private void proceed() {
+        try {
+            while (!group.hasAll()) {
+                CompletableFuture<Lease> request = pending == null ? request() : pending;
+                if (!request.isDone()) {
+                    request.whenComplete((lease, failure) -> proceed());
+                    return;
+                }
+                pending = null;
+                group.add(request.join());
+            }
+            if (!result.complete(group.finish())) {
+                Lease unused = group.giveBack();
+            }
+        } catch (RuntimeException | Error failure) {
+            fail(failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure);
+        }
+    }
+
+    private CompletableFuture<Lease> request() {
+        Resource resource = group.nextResource();
+        Lease reentered = reenter(resource);
+        CompletableFuture<Lease> request = reentered == null
+                ? single.apply(resource, group.nextOptions())
+                : CompletableFuture.completedFuture(reentered);
+        pending = request;
+        if (isStopped) {
+            request.cancel(false);
+        }
+        return request;
+    }
+
+    /** Null if the caller has no lease on the resource, or has released it. */
+    private @Nullable Lease reenter(Resource resource) {
+        Lease outer = held.get(resource);
+        try {
+            return outer == null ? null : outer.reenter();
+        } catch (IllegalStateException released) {
+            return null;
+        }
+    }
+
+    private void fail(Throwable failure) {
+        LeaseLostException lost = failure instanceof CancellationException ? group.loss() : null;
+        Throwable explained = failure instanceof LockNotAcquiredException refused ? group.explain(refused) : failure;
+        Throwable outcome = lost == null ? explained : lost;
+        Lease closed = group.giveBack();
+        if (GroupAcquisition.isStoreFailure(failure)) {
+            result.completeExceptionally(outcome);
+        } else {
+            closed.closeAsync().thenRun(() -> result.completeExceptionally(outcome));
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.coordination.lock;
+
+import io.coordination.runtime.RunningBody;
+import io.coordination.time.TimeSource;
+import java.util.Set;
+
+/** Acquires a {@link LockSet} on the calling thread, one resource after the other. */
+final class BlockingGroupAcquisition {
+
+    /** Acquires one resource, as {@code acquire} of a manager does. */
+    @FunctionalInterface
+    interface Acquirer {
+        Lease acquire(Resource resource, LockOptions options) throws InterruptedException;
+    }
+
+    private BlockingGroupAcquisition() {}
+
+    static Lease acquire(LockSet locks, TimeSource time, Acquirer single) throws InterruptedException {
+        if (locks.isPlainLock()) {
+            return single.acquire(locks.resources().get(0), locks.options().get(0));
+        }
+        RunningBody waiting = new RunningBody();
+        GroupAcquisition group = new GroupAcquisition(locks, Set.of(), time, waiting::interrupt);
+        try {
+            acquireEach(group, single, waiting);
+            return group.finish();
+        } catch (InterruptedException interrupted) {
+            LeaseLostException lost = group.loss();
+            Lease unused = group.giveBack();
+            if (lost != null) {
+                throw lost;
+            }
+            throw interrupted;
+        } catch (RuntimeException | Error failure) {
+            Lease closed = group.giveBack();
+            if (!GroupAcquisition.isStoreFailure(failure)) {
+                closed.closeAndWait();
+            }
+            if (failure instanceof LockNotAcquiredException refused) {
+                throw group.explain(refused);
+            }
+            throw failure;
+        }
+    }
+
+    private static void acquireEach(GroupAcquisition group, Acquirer single, RunningBody waiting)
+            throws InterruptedException {
+        try {
+            while (!group.hasAll()) {
+                group.add(single.acquire(group.nextResource(), group.nextOptions()));
+            }
+        } finally {
+            waiting.leave();
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package io.coordination.lock;
+
+import io.coordination.time.TimeSource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The progress of one call through its {@link LockSet}: the leases that it has, and the time that is left. One thread at a time uses it. */
+final class GroupAcquisition {
+    private final LockSet locks;
+    private final Set<Resource> reentered;
+    private final TimeSource time;
+    private final Runnable onLoss;
+    private final long began;
+    private final long waitNanos;
+    private final boolean interrupts;
+    private final Map<Resource, Lease> taken = new LinkedHashMap<>();
+    private final List<Runnable> lossListenerRemovals = new ArrayList<>();
+
+    /** The wait that the latest request was given. */
+    private long nanosLeft;
+
+    /**
+     * @param reentered resources whose leases belong to other work too
+     * @param onLoss runs on the manager's executor if a lease is lost before the call has all of them
+     */
+    GroupAcquisition(LockSet locks, Set<Resource> reentered, TimeSource time, Runnable onLoss) {
+        this.locks = locks;
+        this.reentered = reentered;
+        this.time = time;
+        this.onLoss = onLoss;
+        this.began = time.nanos();
+        this.waitNanos =
+                locks.options().stream().mapToLong(LockOptions::waitNanos).min().orElseThrow();
+        this.interrupts = locks.options().stream().anyMatch(options -> options.onLost() == OnLost.INTERRUPT);
+        this.nanosLeft = waitNanos;
+    }
+
+    boolean hasAll() {
+        return taken.size() == locks.resources().size();
+    }
+
+    Resource nextResource() {
+        return locks.resources().get(taken.size());
+    }
+
+    /** The options of the next resource, with the time until the deadline as its wait. */
+    LockOptions nextOptions() {
+        if (waitNanos > 0 && !taken.isEmpty()) {
+            // Never zero: a single attempt waits for the store's answer, also past the deadline
+            nanosLeft = Math.max(1, waitNanos - (time.nanos() - began));
+        }
+        LockOptions options = locks.options().get(taken.size()).withWaitAtMost(Duration.ofNanos(nanosLeft));
+        return interrupts ? options.withOnLost(OnLost.INTERRUPT) : options;
+    }
+
+    /** Adds the lease of the next resource. */
+    void add(Lease lease) {
+        taken.put(nextResource(), lease);
+        if (!hasAll()) {
+            watch(lease);
+        }
+    }
+
+    private void watch(Lease lease) {
+        if (lease instanceof LeaseHandle handle) {
+            // Removable, because a grant takes a limited number of listeners, and may be re-entered in a loop
+            LossListeners listeners = handle.grant().lossListeners();
+            Consumer<LeaseLoss> listener = loss -> lease.onLost(same -> onLoss.run());
+            listeners.add(listener);
+            lossListenerRemovals.add(() -> listeners.remove(listener));
+        } else {
+            lease.onLost(loss -> onLoss.run());
+        }
+    }
+
+    /** Returns all leases as one. Throws {@link LeaseLostException} if one of them is already lost. */
+    Lease finish() {
+        LeaseGroup group = new LeaseGroup(taken);
+        group.throwIfLost();
+        lossListenerRemovals.forEach(Runnable::run);
+        return group;
+    }
+
+    /** Closes the leases without their minimum hold, as no work was done under them. The result is only for awaiting the releases. */
+    Lease giveBack() {
+        lossListenerRemovals.forEach(Runnable::run);
+        for (int i = taken.size() - 1; i >= 0; i--) {
+            Resource resource = locks.resources().get(i);
+            if (taken.get(resource) instanceof LeaseHandle handle && !reentered.contains(resource)) {
+                handle.closeUnused();
+            }
+        }
+        LeaseGroup group = new LeaseGroup(taken);
+        group.close();
+        return group;
+    }
+
+    /** Returns the loss that has ended the wait; null if no lease is lost. */
+    @Nullable
+    LeaseLostException loss() {
+        try {
+            new LeaseGroup(taken).throwIfLost();
+            return null;
+        } catch (LeaseLostException lost) {
+            return lost;
+        }
+    }
+
+    /**
+     * Returns the exception for the caller. A store that had only the end of the wait to answer does not count as unavailable: the caller might
+     * otherwise go on without its locks although the store works.
+     */
+    LockNotAcquiredException explain(LockNotAcquiredException refused) {
+        if (isStoreFailure(refused) && refused.getCause() instanceof TimeoutException && nanosLeft < waitNanos / 2) {
+            Refusal late = Refusal.busy(null)
+                    .withBottleneck("The locks before it in the same call (" + taken.size() + " of "
+                            + locks.resources().size()
+                            + ") took most of that time. Raise wait-at-most, or lock fewer resources in one call.");
+            return new LockNotAcquiredException(refused.resource(), late, Duration.ofNanos(time.nanos() - began));
+        }
+        return refused;
+    }
+
+    /** After such a failure the caller does not wait for the releases, which would only delay the exception. */
+    static boolean isStoreFailure(Throwable failure) {
+        return failure instanceof LockNotAcquiredException refused
+                && refused.reason() == LockNotAcquiredException.Reason.STORE_UNAVAILABLE;
+    }
+}

@@ -1,0 +1,176 @@
+package io.coordination.lock;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/** The leases of one {@link LockSet} as one lease. It is held only while all of them are. */
+final class LeaseGroup implements Lease {
+    private static final List<LeaseState> WORST_FIRST =
+            List.of(LeaseState.LOST, LeaseState.RELEASED, LeaseState.AT_RISK, LeaseState.HELD);
+
+    private final Map<Resource, Lease> byResource;
+    private final List<Lease> leases;
+
+    /** @param byResource in the order of acquisition; must not change afterwards */
+    LeaseGroup(Map<Resource, Lease> byResource) {
+        this.byResource = Collections.unmodifiableMap(byResource);
+        this.leases = List.copyOf(byResource.values());
+    }
+
+    @Override
+    public Map<Resource, Lease> byResource() {
+        return byResource;
+    }
+
+    @Override
+    public Resource resource() {
+        return leases.get(0).resource();
+    }
+
+    @Override
+    public Holder holder() {
+        return leases.get(0).holder();
+    }
+
+    @Override
+    public FencingToken token() {
+        return leases.get(0).token();
+    }
+
+    @Override
+    public LeaseState state() {
+        return leases.stream()
+                .map(Lease::state)
+                .min(Comparator.comparingInt(WORST_FIRST::indexOf))
+                .orElseThrow();
+    }
+
+    @Override
+    public Duration remaining() {
+        return leases.stream()
+                .map(Lease::remaining)
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    @Override
+    public void ensureHeld() {
+        // A lease that was closed early must not hide the loss of another one
+        throwIfLost();
+        leases.forEach(Lease::ensureHeld);
+    }
+
+    void throwIfLost() {
+        for (Lease lease : leases) {
+            if (lease.state() == LeaseState.LOST) {
+                lease.ensureHeld();
+            }
+        }
+    }
+
+    @Override
+    public void onLost(Consumer<? super LeaseLoss> listener) {
+        Objects.requireNonNull(listener, "listener");
+        AtomicBoolean wasCalled = new AtomicBoolean();
+        for (Lease lease : leases) {
+            lease.onLost(loss -> {
+                if (wasCalled.compareAndSet(false, true)) {
+                    listener.accept(loss);
+                }
+            });
+        }
+    }
+
+    @Override
+    public void holdFor(Duration atLeast, Duration atMost) {
+        ensureHeld();
+        leases.forEach(lease -> lease.holdFor(atLeast, atMost));
+    }
+
+    @Override
+    public Lease reenter() {
+        throwIfLost();
+        Map<Resource, Lease> handles = new LinkedHashMap<>();
+        try {
+            byResource.forEach((resource, lease) -> handles.put(resource, lease.reenter()));
+        } catch (RuntimeException failed) {
+            handles.values().forEach(Lease::close);
+            throw failed;
+        }
+        return new LeaseGroup(handles);
+    }
+
+    @Override
+    public LeaseFrame enter() {
+        throwIfLost();
+        Deque<LeaseFrame> frames = new ArrayDeque<>();
+        try {
+            for (Lease lease : leases) {
+                frames.push(lease.enter());
+            }
+        } catch (RuntimeException | Error failed) {
+            try {
+                leave(frames);
+            } catch (LeaseLostException lost) {
+                failed.addSuppressed(lost);
+            }
+            throw failed;
+        }
+        ThreadFrames.setCurrent(frames.getFirst(), this);
+        return () -> leave(frames);
+    }
+
+    /** Closes all frames, also after one has reported a loss. */
+    private static void leave(Deque<LeaseFrame> frames) {
+        LeaseLostException firstLoss = null;
+        for (LeaseFrame frame : frames) {
+            try {
+                frame.close();
+            } catch (LeaseLostException lost) {
+                firstLoss = firstLoss == null ? lost : firstLoss;
+            }
+        }
+        if (firstLoss != null) {
+            throw firstLoss;
+        }
+    }
+
+    /** Closes the first lease last, so that its next holder finds the others free. */
+    @Override
+    public void close() {
+        for (int i = leases.size() - 1; i >= 0; i--) {
+            leases.get(i).close();
+        }
+    }
+
+    /** Closes all leases before it waits, so that their releases share a call of the store. */
+    @Override
+    public boolean closeAndWait() {
+        close();
+        return leases.stream().allMatch(Lease::closeAndWait);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> closeAsync() {
+        close();
+        List<CompletableFuture<Boolean>> releases =
+                leases.stream().map(Lease::closeAsync).toList();
+        return CompletableFuture.allOf(releases.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> releases.stream().allMatch(CompletableFuture::join));
+    }
+
+    @Override
+    public String toString() {
+        return leases.get(0) + (leases.size() == 1 ? "" : ", and " + (leases.size() - 1) + " more");
+    }
+}
