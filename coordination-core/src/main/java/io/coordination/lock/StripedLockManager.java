@@ -164,6 +164,16 @@ final class StripedLockManager implements DistributedLockManager {
     }
 
     @Override
+    public Lease acquireAll(LockSet locks) throws InterruptedException {
+        return BlockingGroupAcquisition.acquire(locks, time, this::acquire);
+    }
+
+    @Override
+    public CompletableFuture<Lease> acquireAllAsync(LockSet locks, Map<Resource, Lease> held) {
+        return AsyncGroupAcquisition.acquire(locks, held, time, this::acquireAsync);
+    }
+
+    @Override
     public Optional<Lease> current() {
         return Optional.ofNullable(frames.innermost());
     }
