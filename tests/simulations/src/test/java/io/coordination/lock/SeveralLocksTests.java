@@ -1,0 +1,227 @@
+package io.coordination.lock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coordination.test.FaultyStore;
+import io.coordination.test.VirtualTime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Blocking calls with several locks, and the lease that stands for all of them. {@link SeveralLocksWalk} covers the asynchronous wait. */
+@Timeout(60)
+class SeveralLocksTests {
+    private static final Resource A = Resource.of("account", "a");
+    private static final Resource B = Resource.of("account", "b");
+    private static final Resource C = Resource.of("account", "c");
+    private static final LockOptions OPTIONS = LockOptions.defaults().withWaitAtMost(Duration.ofSeconds(10));
+    private static final LockOptions ONCE = OPTIONS.withWaitAtMost(Duration.ZERO);
+
+    private final VirtualTime time = new VirtualTime();
+    private final FaultyStore store = new FaultyStore(new LocalLeaseStore(time));
+    private final DistributedLockManager locks = new LockManagerBuilder()
+            .store(store)
+            .timeSource(time)
+            .scheduler(time)
+            .executor(Runnable::run)
+            .build();
+
+    @Test
+    void resourcesAreOrderedByNameAndKeyWithoutDuplicates() {
+        Resource umlaut = Resource.of("account", "ä");
+        Resource upperCase = Resource.of("account", "Z");
+        Resource otherName = Resource.of("accounts", "0");
+
+        assertThat(LockSet.of(List.of(otherName, umlaut, B, upperCase, A, B), OPTIONS)
+                        .resources())
+                .containsExactly(upperCase, A, B, umlaut, otherName);
+    }
+
+    @Test
+    void aCallLocksFromOneToAThousandResources() throws InterruptedException {
+        List<Resource> tooMany = IntStream.rangeClosed(0, 1_000)
+                .mapToObj(key -> Resource.of("seat", "" + key))
+                .toList();
+        assertThatThrownBy(() -> locks.acquireAll(tooMany)).hasMessageContaining("at most 1000");
+        assertThatThrownBy(() -> locks.acquireAll(List.of())).hasMessageContaining("at least one");
+
+        List<Resource> most = tooMany.subList(0, 1_000);
+        locks.runAll(most, lease -> assertThat(lease.byResource()).hasSize(1_000));
+        assertThat(locks.callAllAsync(
+                        LockSet.of(most, OPTIONS),
+                        lease -> CompletableFuture.completedFuture(
+                                lease.byResource().size())))
+                .isCompletedWithValue(1_000);
+        assertThat(locks.locks()).isEmpty();
+    }
+
+    @Test
+    void theCurrentLeaseStandsForAllUntilOneIsReentered() throws InterruptedException {
+        locks.runAll(List.of(B, A), both -> {
+            assertThat(locks.current()).containsSame(both);
+            assertThat(both.resource()).isEqualTo(A);
+            locks.run(B, inner -> {
+                assertThat(locks.current()).containsSame(inner);
+                assertThat(inner.token()).isEqualTo(both.byResource().get(B).token());
+            });
+            assertThat(locks.current()).containsSame(both);
+        });
+        assertThat(locks.current()).isEmpty();
+    }
+
+    @Test
+    void aPermitIsFoundUnderTheRequestedResource() throws InterruptedException {
+        locks.runAll(
+                LockSet.of(A, OPTIONS.withPermits(3)),
+                lease -> assertThat(lease.byResource()).containsOnlyKeys(A));
+    }
+
+    @Test
+    void theShortestWaitIsTheDeadlineOfAllResources() throws InterruptedException {
+        Lease first = locks.acquire(A);
+        locks.acquire(B);
+        CompletableFuture<Lease> call = waitingFor(
+                A, LockSet.of(List.of(A, B), resource -> resource.equals(A) ? OPTIONS : LockOptions.defaults()));
+
+        time.advance(Duration.ofSeconds(7));
+        first.close();
+        awaitWaiter(B);
+        time.advance(Duration.ofSeconds(3));
+
+        assertThatThrownBy(call::join)
+                .cause()
+                .isInstanceOfSatisfying(
+                        LockNotAcquiredException.class,
+                        refused -> assertThat(refused.resource()).isEqualTo(B));
+        assertThat(locks.status(A)).isEmpty();
+    }
+
+    @Test
+    void aStoreThatHadNoTimeToAnswerIsNotReportedAsUnavailable() throws InterruptedException {
+        Lease first = locks.acquire(A);
+        CompletableFuture<Lease> call = locks.acquireAllAsync(LockSet.of(List.of(A, B), OPTIONS));
+        time.advance(Duration.ofMillis(9_999));
+        store.onAcquire(FaultyStore.Fault.SILENT);
+        first.close();
+
+        time.advance(Duration.ofMillis(1));
+
+        assertThatThrownBy(call::join)
+                .cause()
+                .hasMessageContaining("within 10000 ms")
+                .hasMessageContaining("(1 of 2) took most of that time")
+                .isInstanceOfSatisfying(
+                        LockNotAcquiredException.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(LockNotAcquiredException.Reason.BUSY));
+    }
+
+    @Test
+    void aLossEndsTheWaitForTheOtherResources() throws InterruptedException {
+        locks.acquire(C);
+        CompletableFuture<Lease> call = waitingFor(C, LockSet.of(List.of(A, B, C), OPTIONS));
+
+        locks.revoke(A);
+
+        assertThatThrownBy(call::join)
+                .cause()
+                .isInstanceOf(LeaseLostException.class)
+                .hasNoSuppressedExceptions();
+        assertThat(locks.locks())
+                .singleElement()
+                .extracting(LockStatus::resource, LockStatus::waiting)
+                .containsExactly(C, 0);
+    }
+
+    @Test
+    void anInterruptReleasesTheEarlierLocks() throws InterruptedException {
+        locks.acquire(B);
+        Thread.currentThread().interrupt();
+
+        assertThatExceptionOfType(InterruptedException.class).isThrownBy(() -> locks.acquireAll(List.of(A, B)));
+
+        assertThat(locks.status(A)).isEmpty();
+    }
+
+    @Test
+    void onlyLocksUnderWhichWorkWasDoneKeepTheirMinimumHold() throws InterruptedException {
+        LockOptions resting = ONCE.withMinimumHold(Duration.ofMinutes(1));
+        locks.acquire(C);
+
+        locks.run(
+                A,
+                resting,
+                outer -> assertThatExceptionOfType(LockNotAcquiredException.class)
+                        .isThrownBy(() -> locks.acquireAll(LockSet.of(List.of(A, B, C), resting))));
+
+        assertThat(locks.tryAcquire(A, ONCE)).isEmpty();
+        assertThat(locks.tryAcquire(B, ONCE)).isPresent();
+    }
+
+    @Test
+    void aLockCanBeReenteredByAnyNumberOfCalls() throws InterruptedException {
+        locks.run(A, outer -> {
+            for (int i = 0; i <= LossListeners.MOST; i++) {
+                locks.runAll(List.of(A, B), lease -> {});
+            }
+        });
+    }
+
+    @Test
+    void aLeaseThatWasClosedEarlyDoesNotHideTheLossOfAnother() throws InterruptedException {
+        Lease all = locks.acquireAll(List.of(A, B, C));
+        List<Resource> reported = new ArrayList<>();
+        all.onLost(loss -> reported.add(loss.resource()));
+        all.byResource().get(A).close();
+
+        locks.revoke(B);
+        locks.revoke(C);
+
+        assertThat(all.state()).isEqualTo(LeaseState.LOST);
+        assertThatExceptionOfType(LeaseLostException.class).isThrownBy(all::ensureHeld);
+        assertThat(reported).containsExactly(B);
+    }
+
+    @Test
+    void oneResourceThatInterruptsMakesEachLossInterrupt() {
+        LockSet both = LockSet.of(
+                List.of(A, B), resource -> resource.equals(A) ? OPTIONS.withOnLost(OnLost.INTERRUPT) : OPTIONS);
+
+        assertThatExceptionOfType(LeaseLostException.class)
+                .isThrownBy(() -> locks.runAll(both, lease -> {
+                    locks.revoke(B);
+                    assertThat(Thread.currentThread().isInterrupted()).isTrue();
+                }));
+
+        assertThat(Thread.interrupted()).isFalse();
+        assertThat(locks.current()).isEmpty();
+    }
+
+    private CompletableFuture<Lease> waitingFor(Resource busy, LockSet wanted) {
+        CompletableFuture<Lease> call = new CompletableFuture<>();
+        new Thread(() -> {
+                    try {
+                        call.complete(locks.acquireAll(wanted));
+                    } catch (InterruptedException | RuntimeException failure) {
+                        if (Thread.interrupted()) {
+                            failure.addSuppressed(new AssertionError("The thread is left interrupted."));
+                        }
+                        call.completeExceptionally(failure);
+                    }
+                })
+                .start();
+        awaitWaiter(busy);
+        return call;
+    }
+
+    private void awaitWaiter(Resource resource) {
+        while (locks.status(resource).orElseThrow().waiting() == 0) {
+            Thread.onSpinWait();
+        }
+    }
+}

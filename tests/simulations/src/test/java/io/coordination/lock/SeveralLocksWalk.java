@@ -1,0 +1,267 @@
+package io.coordination.lock;
+
+import io.coordination.ProcessId;
+import io.coordination.test.FaultyStore;
+import io.coordination.test.VirtualTime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Three managers in virtual time whose calls lock random sets of keys, while the store fails, leases are revoked and callers cancel. */
+final class SeveralLocksWalk {
+    private static final Duration STEP = Duration.ofMillis(10);
+    private static final int STEPS = 1_000;
+    private static final LockOptions OPTIONS = LockOptions.defaults().withLease(Duration.ofMillis(600));
+    private static final List<Resource> KEYS = IntStream.range(0, 6)
+            .mapToObj(key -> Resource.of("name-" + key % 2, "" + key))
+            .toList();
+
+    final Map<String, Long> counts = new TreeMap<>();
+
+    private final long seed;
+    private final Random random;
+    private final VirtualTime time = new VirtualTime();
+    private final List<Instance> instances = new ArrayList<>();
+    private final List<Call> calls = new ArrayList<>();
+    private final Map<Resource, Long> lastTokens = new HashMap<>();
+
+    private record Instance(DistributedLockManager locks, FaultyStore store) {}
+
+    private record Request(Resource resource, CompletableFuture<Lease> answer) {
+        @Nullable
+        Lease lease() {
+            return answer.isCompletedExceptionally() ? null : answer.getNow(null);
+        }
+    }
+
+    SeveralLocksWalk(long seed) {
+        this.seed = seed;
+        this.random = new Random(new SplittableRandom(seed).nextLong());
+        LocalLeaseStore shared = new LocalLeaseStore(time);
+        for (int i = 0; i < 3; i++) {
+            FaultyStore store = new FaultyStore(shared);
+            DistributedLockManager locks = new LockManagerBuilder()
+                    .process(new ProcessId("node-" + i, 1))
+                    .store(new Delayed(store))
+                    .wakeUps(shared)
+                    .timeSource(time)
+                    .scheduler(time)
+                    .executor(task -> time.at(time.nanos(), task))
+                    .build();
+            instances.add(new Instance(locks, store));
+        }
+    }
+
+    void run() {
+        for (int i = 0; i < STEPS; i++) {
+            act(instances.get(random.nextInt(instances.size())));
+            step();
+        }
+        instances.forEach(instance -> setFault(instance.store(), FaultyStore.Fault.NONE));
+        settle();
+        for (Instance instance : instances) {
+            Call last = new Call(instance, KEYS, Duration.ofSeconds(3));
+            calls.add(last);
+            settle();
+            require(!last.result.isCompletedExceptionally(), "the keys are not free at the end");
+        }
+        instances.forEach(instance -> instance.locks().close());
+    }
+
+    private void settle() {
+        for (int i = 0;
+                !calls.isEmpty()
+                        || !instances.stream()
+                                .allMatch(each -> each.locks().whenIdle().isDone());
+                i++) {
+            require(i < STEPS, "a call or a lock remains");
+            step();
+        }
+    }
+
+    private void act(Instance instance) {
+        int dice = random.nextInt(100);
+        if (dice < 12) {
+            List<Resource> keys = random.ints(1 + random.nextInt(4), 0, KEYS.size())
+                    .mapToObj(KEYS::get)
+                    .toList();
+            calls.add(
+                    new Call(instance, keys, STEP.multipliedBy(random.nextInt(5) == 0 ? 0 : 1 + random.nextInt(100))));
+        } else if (dice < 16) {
+            instance.locks().revoke(KEYS.get(random.nextInt(KEYS.size()))).ifPresent(loss -> count("revocations"));
+        } else if (dice < 17 && !calls.isEmpty()) {
+            calls.get(random.nextInt(calls.size())).result.cancel(false);
+        } else if (dice < 18) {
+            setFault(
+                    instance.store(),
+                    random.nextBoolean() ? FaultyStore.Fault.REQUEST_LOST : FaultyStore.Fault.REPLY_LOST);
+            count("store faults");
+        } else if (dice < 23) {
+            setFault(instance.store(), FaultyStore.Fault.NONE);
+        }
+    }
+
+    private static void setFault(FaultyStore store, FaultyStore.Fault fault) {
+        store.onAcquire(fault);
+        store.onRenew(fault);
+        store.onRelease(fault);
+    }
+
+    private void step() {
+        time.advance(STEP);
+        Map<Resource, Call> holders = new HashMap<>();
+        for (Call call : calls) {
+            for (Lease lease : call.leases()) {
+                boolean isHeld = lease.state() == LeaseState.HELD || lease.state() == LeaseState.AT_RISK;
+                require(!isHeld || holders.put(lease.resource(), call) == null, "a key has two holders");
+            }
+        }
+        for (Call call : calls) {
+            Call blocker = call;
+            for (int i = 0; i < calls.size() && blocker != null; i++) {
+                blocker = holders.get(blocker.awaited());
+                require(blocker != call, "calls wait in a cycle");
+            }
+        }
+        calls.removeIf(Call::proceed);
+    }
+
+    private void require(boolean invariant, String violation) {
+        if (!invariant) {
+            throw new AssertionError(violation + "\nat " + time.nanos() / 1_000_000 + " ms; replay with -Dwalk.seed="
+                    + seed + "\n" + calls);
+        }
+    }
+
+    private void count(String event) {
+        counts.merge(event, 1L, Long::sum);
+    }
+
+    private final class Call {
+        final CompletableFuture<Lease> result;
+        private final Instance instance;
+        private final List<Resource> keys;
+        private final long deadline;
+        private final List<Request> requests = new ArrayList<>();
+        private final int workSteps = 1 + random.nextInt(30);
+        private int stepsWorked;
+        private boolean hadLoss;
+
+        Call(Instance instance, List<Resource> keys, Duration wait) {
+            this.instance = instance;
+            this.keys = keys;
+            // A single attempt has no deadline, and lasts until the store answers
+            this.deadline = wait.isZero() ? Long.MAX_VALUE : time.nanos() + wait.toNanos();
+            LockOptions options =
+                    OPTIONS.withWaitAtMost(wait).withMinimumHold(STEP.multipliedBy(random.nextInt(2) * 20L));
+            this.result = AsyncGroupAcquisition.acquire(LockSet.of(keys, options), Map.of(), time, (resource, own) -> {
+                CompletableFuture<Lease> answer = instance.locks().acquireAsync(resource, own);
+                requests.add(new Request(resource, answer));
+                return answer;
+            });
+        }
+
+        List<Lease> leases() {
+            return requests.stream()
+                    .map(Request::lease)
+                    .filter(Objects::nonNull)
+                    .toList();
+        }
+
+        @Nullable
+        Resource awaited() {
+            Request last = requests.get(requests.size() - 1);
+            return last.answer().isDone() ? null : last.resource();
+        }
+
+        /** Checks the call, and lets it work for one step. Returns whether it has ended. */
+        boolean proceed() {
+            require(awaited() == null || time.nanos() <= deadline, "a call waits past its deadline");
+            require(awaited() == null || !hadLoss, "a call waits although it has lost a lease");
+            hadLoss = leases().stream().anyMatch(lease -> lease.state() == LeaseState.LOST);
+            if (result.isCompletedExceptionally()) {
+                checkNothingIsHeld();
+                return true;
+            }
+            return result.isDone() && work(result.join());
+        }
+
+        private void checkNothingIsHeld() {
+            require(awaited() == null, "a failed call still waits");
+            for (Lease lease : leases()) {
+                boolean isKept = instance.locks()
+                        .status(lease.resource())
+                        .map(LockStatus::held)
+                        .filter(held -> held.token().equals(lease.token()))
+                        .isPresent();
+                require(!isKept, "a failed call keeps a lock");
+            }
+            if (!leases().isEmpty()) {
+                count("given back after "
+                        + result.handle((lease, failure) -> failure.getClass().getSimpleName())
+                                .join());
+            }
+        }
+
+        private boolean work(Lease all) {
+            require(all.byResource().keySet().equals(Set.copyOf(keys)), "a call runs without one of its keys");
+            require(hadLoss == (all.state() == LeaseState.LOST), "the loss of one lease is not the loss of the call");
+            if (stepsWorked++ == 0 && !hadLoss) {
+                all.byResource().forEach((key, lease) -> {
+                    Long before = lastTokens.put(key, lease.token().value());
+                    require(before == null || before < lease.token().value(), "a token does not rise");
+                });
+            }
+            if (stepsWorked < workSteps) {
+                return false;
+            }
+            count(hadLoss ? "lost at work" : all.byResource().size() > 1 ? "done with several" : "done with one");
+            all.close();
+            return true;
+        }
+
+        @Override
+        public String toString() {
+            return "\n" + keys + " holds " + leases() + " and awaits " + awaited();
+        }
+    }
+
+    /** Delays each request and each answer by up to 4 ms. */
+    private final class Delayed implements LeaseStore {
+        private final LeaseStore store;
+
+        Delayed(LeaseStore store) {
+            this.store = store;
+        }
+
+        @Override
+        public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
+            later(() -> store.acquire(request, answer -> later(() -> reply.accept(answer))));
+        }
+
+        @Override
+        public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
+            later(() -> store.renew(request, answer -> later(() -> reply.accept(answer))));
+        }
+
+        @Override
+        public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
+            later(() -> store.release(resource, ticket, answer -> later(() -> reply.accept(answer))));
+        }
+
+        private void later(Runnable action) {
+            time.at(time.nanos() + random.nextInt(4_000_000), action);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.coordination.lock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.Mutant;
+import io.coordination.Mutation;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class SeveralLocksWalkTests {
+
+    /** The least number of each event in 100 walks. */
+    private static final Map<String, Long> LEAST = Map.of(
+            "done with several", 1_000L,
+            "lost at work", 100L,
+            "store faults", 500L,
+            "given back after LockNotAcquiredException", 500L,
+            "given back after LeaseLostException", 50L,
+            "given back after CancellationException", 50L);
+
+    @Test
+    void aCallGetsAllItsKeysOrNoneWhateverHappens() {
+        long first = Long.getLong("walk.seed", 0);
+        long seeds = Long.getLong("walk.seed") != null ? 1 : Long.getLong("walk.seeds", 100);
+        Map<String, Long> counts = new TreeMap<>();
+        for (long seed = first; seed < first + seeds; seed++) {
+            SeveralLocksWalk walk = new SeveralLocksWalk(seed);
+            walk.run();
+            walk.counts.forEach((event, count) -> counts.merge(event, count, Long::sum));
+        }
+        System.out.println("walks with several locks: " + seeds + " seeds, " + counts);
+        if (seeds > 1) {
+            LEAST.forEach((event, least) -> assertThat(counts.getOrDefault(event, 0L) * 100 / seeds)
+                    .as(event)
+                    .isGreaterThan(least));
+        }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("mutations")
+    void aWeakenedRuleIsNoticed(Mutation mutation) {
+        mutation.assertNoticedWithin(50, seed -> new SeveralLocksWalk(seed).run());
+    }
+
+    static Stream<Mutation> mutations() {
+        return Stream.of(
+                new Mutation(
+                        "keys are not sorted",
+                        "calls wait in a cycle",
+                        Mutant.of(LockSet.class, "new TreeSet<>(ORDER)", "new java.util.LinkedHashSet<>()")),
+                new Mutation(
+                        "a failure releases nothing",
+                        "a failed call keeps a lock",
+                        Mutant.of(
+                                AsyncGroupAcquisition.class,
+                                "Lease closed = group.giveBack();",
+                                "if (result.completeExceptionally(outcome)) { return; } $0")),
+                new Mutation(
+                        "an unused lock keeps its minimum hold",
+                        "a failed call keeps a lock",
+                        Mutant.of(GroupAcquisition.class, "handle.closeUnused();", "")),
+                new Mutation(
+                        "each key has its own deadline",
+                        "a call waits past its deadline",
+                        Mutant.of(GroupAcquisition.class, "waitNanos - (time.nanos() - began)", "waitNanos")),
+                new Mutation(
+                        "a loss does not end the wait",
+                        "a call waits although it has lost a lease",
+                        Mutant.of(GroupAcquisition.class, "listeners.add(listener);", "")),
+                new Mutation(
+                        "only the first lease can be lost",
+                        "the loss of one lease is not the loss of the call",
+                        Mutant.of(LeaseGroup.class, ".map(Lease::state)", ".limit(1)$0")));
+    }
+}
