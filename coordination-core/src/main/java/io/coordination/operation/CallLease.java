@@ -5,6 +5,7 @@ import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LeaseState;
 import io.coordination.lock.LockOptions;
+import io.coordination.lock.LockSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -16,15 +17,12 @@ final class CallLease {
 
     private final Operation<?> operation;
     private final OperationOptions options;
-    private final OperationLock lock;
+    private final LockSet lock;
     private final @Nullable DistributedLockManager manager;
     private volatile @Nullable Lease held;
 
     CallLease(
-            Operation<?> operation,
-            OperationOptions options,
-            OperationLock lock,
-            @Nullable DistributedLockManager manager) {
+            Operation<?> operation, OperationOptions options, LockSet lock, @Nullable DistributedLockManager manager) {
         this.operation = operation;
         this.options = options;
         this.lock = lock;
@@ -43,7 +41,7 @@ final class CallLease {
             mine.ensureHeld();
             return mine;
         }
-        Lease taken = acquire(lock.options());
+        Lease taken = acquire(lock);
         taken.onLost(loss -> onLost.accept(exceptionOf(taken)));
         return taken;
     }
@@ -55,18 +53,21 @@ final class CallLease {
             return mine;
         }
         close();
-        Duration longest = options.rollbackTimeout();
-        Duration wait = lock.options().waitAtMost();
-        boolean isShort = wait != null && wait.compareTo(longest) < 0;
-        return acquire(isShort ? lock.options() : lock.options().withWaitAtMost(longest));
+        return acquire(lock.withOptions(this::withinRollbackTimeout));
     }
 
-    private Lease acquire(LockOptions how) throws InterruptedException {
+    private LockOptions withinRollbackTimeout(LockOptions given) {
+        Duration longest = options.rollbackTimeout();
+        Duration wait = given.waitAtMost();
+        return wait != null && wait.compareTo(longest) < 0 ? given : given.withWaitAtMost(longest);
+    }
+
+    private Lease acquire(LockSet wanted) throws InterruptedException {
         if (manager == null) {
-            throw new IllegalStateException("The operation " + operation.name() + " needs the lock " + lock.resource()
+            throw new IllegalStateException("The operation " + operation.name() + " needs the lock " + lock
                     + ", but its executor has no lock manager. Give it one with OperationExecutorBuilder.locks.");
         }
-        Lease taken = manager.acquire(lock.resource(), how);
+        Lease taken = manager.acquireAll(wanted);
         held = taken;
         return taken;
     }

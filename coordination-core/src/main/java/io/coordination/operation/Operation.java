@@ -1,6 +1,7 @@
 package io.coordination.operation;
 
 import io.coordination.lock.LockOptions;
+import io.coordination.lock.LockSet;
 import io.coordination.lock.Resource;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ public final class Operation<T extends @Nullable Object> {
     private final @Nullable String key;
     private final List<Dependency> dependencies;
     private final @Nullable Rollback rollback;
-    private final @Nullable OperationLock lock;
+    private final @Nullable LockSet lock;
     private final @Nullable UnaryOperator<OperationOptions> changes;
 
     private Operation(
@@ -47,7 +48,7 @@ public final class Operation<T extends @Nullable Object> {
             @Nullable String key,
             List<Dependency> dependencies,
             @Nullable Rollback rollback,
-            @Nullable OperationLock lock,
+            @Nullable LockSet lock,
             @Nullable UnaryOperator<OperationOptions> changes) {
         this.name = name;
         this.body = body;
@@ -139,8 +140,13 @@ public final class Operation<T extends @Nullable Object> {
 
     /** Has it hold a lease while it runs and while it is rolled back: acquired when the turn comes. */
     public Operation<T> withLock(Resource resource, LockOptions options) {
-        OperationLock value = new OperationLock(resource, options);
-        return new Operation<>(name, body, isAsync, id, key, dependencies, rollback, value, changes);
+        return withLocks(LockSet.of(resource, options));
+    }
+
+    /** As {@link #withLock} for several resources, which are acquired all or none. Both methods replace earlier locks. */
+    public Operation<T> withLocks(LockSet value) {
+        return new Operation<>(
+                name, body, isAsync, id, key, dependencies, rollback, Objects.requireNonNull(value, "locks"), changes);
     }
 
     /** {@return this operation with another priority} */
@@ -202,7 +208,7 @@ public final class Operation<T extends @Nullable Object> {
     }
 
     @Nullable
-    OperationLock lock() {
+    LockSet lock() {
         return lock;
     }
 

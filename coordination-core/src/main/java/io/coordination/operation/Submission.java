@@ -1,6 +1,7 @@
 package io.coordination.operation;
 
 import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.LockSet;
 import io.coordination.operation.Admission.Refused;
 import io.coordination.operation.OperationRejectedException.Reason;
 import io.coordination.operation.OperationSurroundings.Surrounding;
@@ -37,7 +38,7 @@ record Submission(
         OperationOptions options = operation.options(defaultOptions);
         String given = operation.id();
         String id = given == null ? operation.name() + "#" + numbers.incrementAndGet() : given;
-        OperationLock lock = operation.lock();
+        LockSet lock = operation.lock();
         return new OperationCall<>(
                 owner,
                 operation,

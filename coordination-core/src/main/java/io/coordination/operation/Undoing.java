@@ -1,5 +1,6 @@
 package io.coordination.operation;
 
+import io.coordination.lock.LockSet;
 import io.coordination.operation.RollbackContext.Reason;
 import io.coordination.time.Alarm;
 import java.time.Duration;
@@ -95,9 +96,9 @@ final class Undoing {
                 .withTimeout(options().rollbackTimeout());
         for (Turn at = turn; at != null; at = at.outer) {
             String key = at.operation.key();
-            OperationLock lock = at.operation.lock();
+            LockSet lock = at.operation.lock();
             again = key != null && again.key() == null ? again.withKey(key) : again;
-            again = lock != null && again.lock() == null ? again.withLock(lock.resource(), lock.options()) : again;
+            again = lock != null && again.lock() == null ? again.withLocks(lock) : again;
         }
         return again;
     }
