@@ -3,6 +3,7 @@ package io.coordination.annotation;
 import io.coordination.lock.OnLost;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
+import java.lang.annotation.Repeatable;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
@@ -24,6 +25,10 @@ import org.springframework.core.annotation.AliasFor;
  * the call ends with {@link io.coordination.lock.LeaseLostException}; an exception of the method itself wins and carries
  * the loss as a suppressed one.
  *
+ * <p>Several locks: repeat the annotation, or let the key be a collection or an array, such as <code>{#from, #to}</code>. The call gets all locks or
+ * none, as {@link io.coordination.lock.LockSet} describes, and its lease stands for all of them. An overriding method with its own annotations does not
+ * inherit further ones.
+ *
  * <p>Return types: the lock is held until a {@code CompletionStage}, {@code CompletableFuture}, {@code Mono} or {@code
  * Flux} has completed or was cancelled, and for all others until the method returns. {@code Mono} and {@code Flux} acquire
  * on each subscription, without blocking; all others block the calling thread while they wait. A reactive transaction is
@@ -43,6 +48,7 @@ import org.springframework.core.annotation.AliasFor;
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
+@Repeatable(WithLock.List.class)
 public @interface WithLock {
 
     /** The order of the advice: around that of {@code @Transactional}, whose order is the lowest unless it was changed. */
@@ -58,7 +64,7 @@ public @interface WithLock {
 
     /**
      * {@return a SpEL expression over the arguments that says which of the resources of this name is meant, such as {@code #order.id}} Empty where
-     * there is only one. Its value must not be null, blank, a collection or an array.
+     * there is only one. A collection or an array locks each of its elements. A key must not be null or blank, and a call must have at least one lock.
      */
     String key() default "";
 
@@ -103,4 +109,13 @@ public @interface WithLock {
      * have the same number.
      */
     int permits() default 1;
+
+    /** Holds the repeated annotations of a method. The compiler writes it. */
+    @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
+    @Retention(RetentionPolicy.RUNTIME)
+    @Documented
+    @interface List {
+        /** {@return the repeated annotations} */
+        WithLock[] value();
+    }
 }

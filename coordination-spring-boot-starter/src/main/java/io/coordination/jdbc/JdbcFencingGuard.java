@@ -28,7 +28,7 @@ import org.springframework.dao.DataAccessException;
  * <p>Check before the first read on which a write depends: until the end of the transaction, other checks of the same resource
  * wait. Only the database is asked. {@link Lease#ensureHeld()} checks the lease by the clocks of this machine.
  *
- * <p>Threads: may be called from any thread, in the transaction of that thread. Blocking: one statement.
+ * <p>Threads: may be called from any thread, in the transaction of that thread. Blocking: one statement for each resource.
  */
 public final class JdbcFencingGuard implements Fence {
 
@@ -66,9 +66,11 @@ public final class JdbcFencingGuard implements Fence {
         this.tokens = HighWaterMarks.in(dataSources, layout);
     }
 
-    /** Checks the token of a lease; see {@link #check(Resource, FencingToken)}. */
+    /** Checks the token of each resource of a lease, in the order of acquisition; see {@link #check(Resource, FencingToken)}. */
     public void check(Lease lease) {
-        check(lease.resource(), lease.token());
+        for (Lease each : lease.byResource().values()) {
+            check(each.resource(), each.token());
+        }
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.coordination.spring.method;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,10 @@ record AnnotatedMethod(
         @Nullable OperationMethod operation,
         @Nullable LeaderMethod leader,
         OperationGraph.@Nullable Declaration declared) {
+
+    List<DeclaredLock> declaredLocks() {
+        return lock == null ? List.of() : lock.declared();
+    }
 
     /** How calls run: it depends on the annotations, and on what the method returns. */
     MethodCall call(RunningTransaction transaction) {

@@ -1,15 +1,15 @@
 package io.coordination.spring.method;
 
-import io.coordination.annotation.AtomicOperation;
-import io.coordination.annotation.LeaderOnly;
 import io.coordination.annotation.WithLock;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.function.Supplier;
 import org.aopalliance.aop.Advice;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.Pointcut;
 import org.springframework.aop.support.AbstractPointcutAdvisor;
-import org.springframework.aop.support.ComposablePointcut;
-import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.support.StaticMethodMatcherPointcut;
 
 /**
  * The advice around methods that have {@code @WithLock}, {@code @AtomicOperation} or {@code @LeaderOnly}, directly or by another annotation. It is one for all of them: on
@@ -19,10 +19,9 @@ final class AnnotatedMethodAdvisor extends AbstractPointcutAdvisor {
 
     private static final long serialVersionUID = 1L;
 
-    private final transient Pointcut pointcut = new ComposablePointcut(
-                    new AnnotationMatchingPointcut(null, WithLock.class, true))
-            .union((Pointcut) new AnnotationMatchingPointcut(null, AtomicOperation.class, true))
-            .union((Pointcut) new AnnotationMatchingPointcut(null, LeaderOnly.class, true));
+    /** Shared, because Spring reuses the class of a proxy only if the pointcuts are equal. */
+    private static final Pointcut POINTCUT = new InterceptedMethods();
+
     private final transient MethodInterceptor advice;
 
     AnnotatedMethodAdvisor(Supplier<AnnotatedMethods> methods) {
@@ -34,11 +33,28 @@ final class AnnotatedMethodAdvisor extends AbstractPointcutAdvisor {
 
     @Override
     public Pointcut getPointcut() {
-        return pointcut;
+        return POINTCUT;
     }
 
     @Override
     public Advice getAdvice() {
         return advice;
+    }
+
+    /** Spring's own pointcut for annotations does not find repeated ones. */
+    private static final class InterceptedMethods extends StaticMethodMatcherPointcut {
+        InterceptedMethods() {
+            setClassFilter(AnnotatedMethods::isCandidate);
+        }
+
+        @Override
+        public boolean matches(Method method, Class<?> targetClass) {
+            if (AnnotatedMethods.isIntercepted(method)) {
+                return true;
+            }
+            Method specific =
+                    Proxy.isProxyClass(targetClass) ? method : AopUtils.getMostSpecificMethod(method, targetClass);
+            return !specific.equals(method) && AnnotatedMethods.isIntercepted(specific);
+        }
     }
 }

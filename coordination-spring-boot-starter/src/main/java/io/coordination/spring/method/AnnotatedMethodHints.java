@@ -2,7 +2,6 @@ package io.coordination.spring.method;
 
 import io.coordination.annotation.AtomicOperation;
 import io.coordination.annotation.CausalListener;
-import io.coordination.annotation.WithLock;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -70,10 +69,7 @@ final class AnnotatedMethodHints implements BeanRegistrationAotProcessor {
     private static void registerAttributes(AnnotationAttributes attributes, ReflectionHints hints) {
         Method method = attributes.method();
         Class<?> type = attributes.targetClass();
-        WithLock lock = AnnotatedElementUtils.findMergedAnnotation(method, WithLock.class);
-        if (lock != null) {
-            registerExpression(lock.key(), attributes, hints);
-        }
+        DeclaredLock.annotationsOf(method).forEach(lock -> registerExpression(lock.key(), attributes, hints));
         AtomicOperation operation = AnnotatedElementUtils.findMergedAnnotation(method, AtomicOperation.class);
         if (operation != null) {
             new RollbackMethod.Finder(operation.rollback(), method, type)

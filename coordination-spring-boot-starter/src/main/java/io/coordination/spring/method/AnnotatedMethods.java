@@ -29,6 +29,8 @@ import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationConfigurationException;
 import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.ReflectionUtils;
 
 /** Reads annotated methods: all of them at start-up, to find everything that is wrong, and each again at its first call. */
@@ -96,10 +98,11 @@ final class AnnotatedMethods {
     /** Adds to {@code problems} what is wrong. */
     AnnotatedMethod read(Method method, Class<?> targetClass, List<String> problems) {
         int before = problems.size();
-        WithLock withLock = annotation(method, WithLock.class, problems);
+        List<WithLock> withLocks = Objects.requireNonNullElse(
+                unlessContradictory(() -> DeclaredLock.annotationsOf(method), problems), List.of());
         AtomicOperation atomic = annotation(method, AtomicOperation.class, problems);
         LeaderOnly leaderOnly = annotation(method, LeaderOnly.class, problems);
-        if (withLock == null && atomic == null && leaderOnly == null) {
+        if (withLocks.isEmpty() && atomic == null && leaderOnly == null) {
             if (problems.size() == before) {
                 problems.add("the method is not annotated.");
             }
@@ -110,14 +113,14 @@ final class AnnotatedMethods {
             problems.add(objection + ".");
         }
         var ofLock = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
-        LockedMethod lock = withLock == null ? null : LockedMethod.read(withLock, ofLock, configured, locks);
+        LockedMethod lock = withLocks.isEmpty() ? null : LockedMethod.read(withLocks, ofLock, configured, locks);
         var ofOperation = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
         OperationMethod operation = atomic == null ? null : OperationMethod.read(atomic, ofOperation, lock, executor);
         var ofLeader = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
         LeaderMethod leader = leaderOnly == null ? null : LeaderMethod.read(leaderOnly, ofLeader, coordinator);
 
         boolean several =
-                Stream.of(withLock, atomic, leaderOnly).filter(Objects::nonNull).count() > 1;
+                Stream.of(lock, atomic, leaderOnly).filter(Objects::nonNull).count() > 1;
         ofLock.problems().forEach(what -> problems.add(several ? "@WithLock: " + what : what));
         ofOperation.problems().forEach(what -> problems.add(several ? "@AtomicOperation: " + what : what));
         ofLeader.problems().forEach(what -> problems.add(several ? "@LeaderOnly: " + what : what));
@@ -129,8 +132,12 @@ final class AnnotatedMethods {
 
     /** The annotation, merged with the annotations that carry it; null if there is none, or it contradicts itself. */
     static <A extends Annotation> @Nullable A annotation(Method method, Class<A> type, List<String> problems) {
+        return unlessContradictory(() -> AnnotatedElementUtils.findMergedAnnotation(method, type), problems);
+    }
+
+    private static <T> @Nullable T unlessContradictory(Supplier<@Nullable T> search, List<String> problems) {
         try {
-            return AnnotatedElementUtils.findMergedAnnotation(method, type);
+            return search.get();
         } catch (AnnotationConfigurationException contradiction) {
             problems.add("the annotation contradicts itself: " + contradiction.getMessage());
             return null;
@@ -144,10 +151,15 @@ final class AnnotatedMethods {
                     .flatMap(each -> in(each).stream())
                     .collect(Collectors.toSet());
         }
-        return AnnotationUtils.isCandidateClass(type, ANNOTATIONS)
+        return isCandidate(type)
                 ? MethodIntrospector.selectMethods(
                         type, (ReflectionUtils.MethodFilter) method -> has(ANNOTATIONS, method))
                 : Set.of();
+    }
+
+    /** False for classes that cannot have our annotations, such as those of the JDK. */
+    static boolean isCandidate(Class<?> type) {
+        return AnnotationUtils.isCandidateClass(type, ANNOTATIONS);
     }
 
     static boolean isIntercepted(Method method) {
@@ -155,6 +167,7 @@ final class AnnotatedMethods {
     }
 
     private static boolean has(List<Class<? extends Annotation>> annotations, Method method) {
-        return annotations.stream().anyMatch(type -> AnnotatedElementUtils.hasAnnotation(method, type));
+        // Unlike AnnotatedElementUtils, this also finds repeated annotations
+        return annotations.stream().anyMatch(MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)::isPresent);
     }
 }

@@ -124,9 +124,9 @@ final class AnnotationValidator implements SmartInitializingSingleton {
                     found.add(objection);
                 }
                 AnnotatedMethod read = reader.read(method, type, found);
-                if (read.lock() != null) {
-                    names.add(read.lock().name());
-                    permits.check(read.lock().name(), read.lock().options().permits(), place, found);
+                for (DeclaredLock lock : read.declaredLocks()) {
+                    names.add(lock.name());
+                    permits.check(lock.name(), lock.options().permits(), place, found);
                 }
                 derived.check(read, method, beanName, place, found);
                 if (read.declared() != null) {

@@ -6,27 +6,26 @@ import io.coordination.lock.LeaseFrame;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockNotAcquiredException.Reason;
-import io.coordination.lock.OnLost;
-import io.coordination.lock.Resource;
+import io.coordination.lock.LockSet;
 import java.util.concurrent.CompletionStage;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a method under a lock, until it returns or its stage completes. The calling thread waits for the lock. */
+/** Runs a method under its locks, until it returns or its stage completes. The calling thread waits for them. */
 record BlockingCall(LockedMethod method, RunningTransaction transaction) implements MethodCall {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
     @Override
     public @Nullable Object run(MethodInvocation invocation) throws Throwable {
-        Resource resource = method.resource(invocation);
+        LockSet wanted = method.locksOf(invocation);
         Lease lease;
         try {
-            lease = method.locks().get().acquire(resource, method.options());
+            lease = method.locks().get().acquireAll(wanted);
         } catch (InterruptedException interrupted) {
-            throw CallInterruptedException.of("the lock " + resource, method.method(), interrupted);
+            throw CallInterruptedException.of("the lock " + wanted, method.method(), interrupted);
         } catch (LockNotAcquiredException refused) {
             if (method.skips(refused)) {
                 return method.result().skipped();
@@ -66,7 +65,7 @@ record BlockingCall(LockedMethod method, RunningTransaction transaction) impleme
             lease.closeAndWait();
             return null;
         }
-        return LockedFuture.of(stage, lease, method.options().onLost() == OnLost.INTERRUPT);
+        return LockedFuture.of(stage, lease, method.endsWhenLost());
     }
 
     @SuppressWarnings("try") // the frame is only closed

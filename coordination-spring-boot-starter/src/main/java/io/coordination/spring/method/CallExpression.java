@@ -82,14 +82,33 @@ record CallExpression(
         if (value instanceof Optional<?> optional) {
             return optional.map(this::textOf).stream().toList();
         }
+        return textsOf(value);
+    }
+
+    /** For the key of a lock: one value, or the elements of a collection or an array. */
+    List<String> keys(MethodInvocation invocation) {
+        Object value = ObjectUtils.unwrapOptional(expression.getValue(context.apply(invocation)));
+        // These arrays are one value without a text, such as a hash, and are refused
+        return value instanceof byte[] || value instanceof char[] ? List.of(textOf(value)) : textsOf(value);
+    }
+
+    private List<String> textsOf(@Nullable Object value) {
         if (value != null && value.getClass().isArray()) {
             return Arrays.stream(ObjectUtils.toObjectArray(value))
-                    .map(this::textOf)
+                    .map(this::textOfElement)
                     .toList();
         }
         return value instanceof Collection<?> several
-                ? several.stream().map(this::textOf).toList()
+                ? several.stream().map(this::textOfElement).toList()
                 : List.of(textOf(value));
+    }
+
+    private String textOfElement(@Nullable Object element) {
+        if (element == null) {
+            throw written.refused("has an element that is null");
+        }
+        keyText.checkElement(element);
+        return textOf(element);
     }
 
     private String textOf(@Nullable Object result) {

@@ -1,8 +1,6 @@
 package io.coordination.spring.method;
 
 import io.coordination.annotation.AtomicOperation;
-import io.coordination.annotation.WithLock;
-import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.List;
@@ -46,27 +44,26 @@ final class DefaultNames {
         LockedMethod lock = read.lock();
         Object target = ProxyMethod.innermost(beans.getSingleton(beanName));
         User user = new User(beanName, target, place, lock != null && lock.waits());
-        if (lock != null && merged(method, WithLock.class).name().isEmpty()) {
-            User other = other(locks, lock.name(), user);
+        if (read.declaredLocks().stream().anyMatch(DeclaredLock::hasDefaultName)) {
+            String name = MethodNames.name(method);
+            User other = other(locks, name, user);
             if (other != null && other.waits() && user.waits()) {
-                log.warn("{}: {}", place, shared("lock", lock.name(), other, "one waits while the other runs"));
+                log.warn("{}: {}", place, shared("lock", name, other, "one waits while the other runs"));
             } else if (other != null) {
-                problems.add(shared("lock", lock.name(), other, "one is left out while the other runs"));
+                problems.add(shared("lock", name, other, "one is left out while the other runs"));
             }
         }
         OperationMethod operation = read.operation();
         if (operation != null
                 && operation.id() != null
-                && merged(method, AtomicOperation.class).name().isEmpty()) {
+                && Objects.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(method, AtomicOperation.class))
+                        .name()
+                        .isEmpty()) {
             User other = other(operations, operation.name(), user);
             if (other != null) {
                 problems.add(shared("operation", operation.name(), other, "equal ids are the same operation"));
             }
         }
-    }
-
-    private static <A extends Annotation> A merged(Method method, Class<A> type) {
-        return Objects.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(method, type));
     }
 
     private static @Nullable User other(Map<String, User> users, String name, User user) {

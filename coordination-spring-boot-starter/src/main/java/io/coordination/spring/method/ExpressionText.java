@@ -11,9 +11,17 @@ record ExpressionText(String attribute, String owner, String text, Method method
 
     /** The call fails: one shared value for all such calls would be slow, or would hide a mistake. */
     IllegalArgumentException refused(String what) {
+        return refused(what, "It must be a value that tells one from another, such as an id.");
+    }
+
+    IllegalArgumentException refusedAsEmpty() {
+        return refused(
+                "has no elements", "A call must have at least one lock. Skip the call if there is nothing to lock.");
+    }
+
+    private IllegalArgumentException refused(String what, String remedy) {
         return new IllegalArgumentException("The " + attribute + " \"" + text + "\" of the " + owner + " " + what
-                + " for this call of " + MethodNames.inWords(method)
-                + ". It must be a value that tells one from another, such as an id.");
+                + " for this call of " + MethodNames.inWords(method) + ". " + remedy);
     }
 
     @Override

@@ -77,8 +77,24 @@ final class KeyText implements TypeConverter {
             return PortableText.of(single);
         }
         EntityId id = EntityId.of(single.getClass());
+        warnOnce(id, "%s.%s");
+        return id.isDeclared()
+                ? id.properties().stream()
+                        .map(property -> idOf(single, property))
+                        .collect(Collectors.joining(", "))
+                : PortableText.of(single);
+    }
+
+    /** Warns about an entity in a collection of keys, for which the advice is a projection. */
+    void checkElement(Object element) {
+        if (!BeanUtils.isSimpleValueType(element.getClass())) {
+            warnOnce(EntityId.of(element.getClass()), "%s.![%s]");
+        }
+    }
+
+    private void warnOnce(EntityId id, String advice) {
         if (!id.properties().isEmpty() && hasWarned.compareAndSet(false, true)) {
-            String path = written.text() + "." + id.properties().get(0);
+            String path = advice.formatted(written.text(), id.properties().get(0));
             log.warn(
                     id.isDeclared()
                             ? "{} of {} is an entity, whose text changes when it does: its id is taken. Write \"{}\"."
@@ -88,11 +104,6 @@ final class KeyText implements TypeConverter {
                     MethodNames.inWords(written.method()),
                     path);
         }
-        return id.isDeclared()
-                ? id.properties().stream()
-                        .map(property -> idOf(single, property))
-                        .collect(Collectors.joining(", "))
-                : PortableText.of(single);
     }
 
     private String idOf(Object entity, String property) {

@@ -2,7 +2,8 @@ package io.coordination.spring.method;
 
 import io.coordination.lock.Lease;
 import io.coordination.lock.Resource;
-import org.jspecify.annotations.Nullable;
+import java.util.HashMap;
+import java.util.Map;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
@@ -12,22 +13,19 @@ import reactor.util.context.ContextView;
  */
 final class LeaseContext {
 
-    /** @param requested differs from the resource of the lease if that is a permit */
-    private record Right(
-            Resource requested, Lease lease, @Nullable Right outer) {}
+    private record Rights(Map<Resource, Lease> byResource) {}
 
     private LeaseContext() {}
 
-    static Context with(Context context, Resource requested, Lease lease) {
-        Right outer = context.getOrDefault(Right.class, null);
-        return context.put(Lease.class, lease).put(Right.class, new Right(requested, lease, outer));
+    static Context with(Context context, Lease lease) {
+        Map<Resource, Lease> all = new HashMap<>(held(context));
+        all.putAll(lease.byResource());
+        return context.put(Lease.class, lease).put(Rights.class, new Rights(all));
     }
 
-    static @Nullable Lease find(ContextView context, Resource resource) {
-        Right right = context.getOrDefault(Right.class, null);
-        while (right != null && !right.requested().equals(resource)) {
-            right = right.outer();
-        }
-        return right == null ? null : right.lease();
+    /** The innermost lease of each requested resource. A context may outlive its leases. */
+    static Map<Resource, Lease> held(ContextView context) {
+        Rights rights = context.getOrDefault(Rights.class, null);
+        return rights == null ? Map.of() : rights.byResource();
     }
 }

@@ -8,12 +8,15 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockNotAcquiredException.Reason;
 import io.coordination.lock.LockOptions;
+import io.coordination.lock.LockSet;
+import io.coordination.lock.OnLost;
 import io.coordination.lock.Resource;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInvocation;
 import org.slf4j.Logger;
@@ -21,42 +24,65 @@ import org.slf4j.LoggerFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /**
- * A method with {@code @WithLock}.
+ * A method with one or more {@code @WithLock}.
  *
  * @param method of the target class
- * @param key the resource that a call locks
  * @param locks looked up at the first call
  */
 record LockedMethod(
-        Method method,
-        String name,
-        Function<MethodInvocation, Resource> key,
-        LockOptions options,
-        WhenBusy whenBusy,
-        OnStoreFailure onStoreFailure,
-        ReturnType result,
-        Supplier<DistributedLockManager> locks) {
+        Method method, List<DeclaredLock> declared, ReturnType result, Supplier<DistributedLockManager> locks) {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
-    Resource resource(MethodInvocation invocation) {
-        return key.apply(invocation);
+    /** The locks of one call. If two annotations name the same resource, the options of the first one apply. */
+    LockSet locksOf(MethodInvocation invocation) {
+        DeclaredLock first = declared.get(0);
+        List<Resource> ofFirst = first.resources(invocation);
+        if (declared.size() == 1 && ofFirst.size() == 1) {
+            // The usual call needs no map and no sorting
+            return LockSet.of(ofFirst.get(0), first.options());
+        }
+        Map<Resource, LockOptions> all = new HashMap<>();
+        for (int i = 0; i < declared.size(); i++) {
+            DeclaredLock lock = declared.get(i);
+            for (Resource resource : i == 0 ? ofFirst : lock.resources(invocation)) {
+                all.putIfAbsent(resource, lock.options());
+            }
+        }
+        if (all.isEmpty()) {
+            throw Objects.requireNonNull(first.key()).written().refusedAsEmpty();
+        }
+        return LockSet.of(all.keySet(), resource -> Objects.requireNonNull(all.get(resource)));
     }
 
-    /** Whether a call that finds the lock busy may still run later. */
+    /** Whether a call that finds a lock busy may still run later. */
     boolean waits() {
-        return !skips() && !Duration.ZERO.equals(options.waitAtMost());
+        return declared.stream()
+                .noneMatch(lock -> lock.whenBusy() == WhenBusy.SKIP
+                        || Duration.ZERO.equals(lock.options().waitAtMost()));
     }
 
-    boolean skips() {
-        return whenBusy == WhenBusy.SKIP;
+    boolean endsWhenLost() {
+        return declared.stream().anyMatch(lock -> lock.options().onLost() == OnLost.INTERRUPT);
     }
 
-    /** Whether to skip a call that was refused its lock. Logs each skipped call. */
+    /** The strictest policy of all locks, because a failure of the store leaves the call without any of them. */
+    OnStoreFailure onStoreFailure() {
+        if (hasOnStoreFailure(OnStoreFailure.FAIL)) {
+            return OnStoreFailure.FAIL;
+        }
+        return hasOnStoreFailure(OnStoreFailure.SKIP) ? OnStoreFailure.SKIP : OnStoreFailure.PROCEED;
+    }
+
+    private boolean hasOnStoreFailure(OnStoreFailure policy) {
+        return declared.stream().anyMatch(lock -> lock.onStoreFailure() == policy);
+    }
+
+    /** Whether to skip a call that was refused a lock. Logs each skipped call. */
     boolean skips(LockNotAcquiredException refused) {
         boolean isSkipped = switch (refused.reason()) {
-            case BUSY -> skips();
-            case STORE_UNAVAILABLE -> onStoreFailure == OnStoreFailure.SKIP;
+            case BUSY -> skipsWhenBusy(refused.resource().name());
+            case STORE_UNAVAILABLE -> onStoreFailure() == OnStoreFailure.SKIP;
             case FULL, SHUT_DOWN -> false;
         };
         if (isSkipped && refused.reason() == Reason.BUSY) {
@@ -67,67 +93,36 @@ record LockedMethod(
         return isSkipped;
     }
 
+    /** All annotations with the name must skip. If a wrapper of the manager has changed the name, all annotations must. */
+    private boolean skipsWhenBusy(String name) {
+        List<DeclaredLock> named =
+                declared.stream().filter(lock -> lock.name().equals(name)).toList();
+        return (named.isEmpty() ? declared : named).stream().allMatch(lock -> lock.whenBusy() == WhenBusy.SKIP);
+    }
+
     /** The result must not be used if {@code attributes} has problems afterwards. */
     static LockedMethod read(
-            WithLock annotation,
+            List<WithLock> annotations,
             AnnotationAttributes attributes,
             ConfiguredLocks configured,
             Supplier<DistributedLockManager> locks) {
         Method method = attributes.method();
-        attributes.checkName(annotation.name());
-        String name =
-                annotation.name().isEmpty() ? MethodNames.name(method) : attributes.resolve("name", annotation.name());
-        Function<MethodInvocation, Resource> key = key(annotation, name, attributes);
-        LockSettings settings = configured.settings(name, settings(annotation, attributes));
-        LockOptions options = attributes.create(
-                "the settings of coordination.locks for \"" + name + "\": ",
-                () -> settings.over(LockOptions.defaults()));
-        LockedMethod read = new LockedMethod(
-                method,
-                name,
-                key,
-                Objects.requireNonNullElse(options, LockOptions.defaults()),
-                Objects.requireNonNullElse(settings.whenBusy(), WhenBusy.FAIL),
-                Objects.requireNonNullElse(settings.onStoreFailure(), OnStoreFailure.FAIL),
-                ReturnType.of(method, attributes.targetClass()),
-                locks);
+        List<DeclaredLock> declared = annotations.stream()
+                .map(each -> DeclaredLock.read(each, attributes, configured))
+                .toList();
+        LockedMethod read = new LockedMethod(method, declared, ReturnType.of(method, attributes.targetClass()), locks);
         read.checkPolicies(attributes.problems());
         return read;
     }
 
-    private static Function<MethodInvocation, Resource> key(
-            WithLock annotation, String name, AnnotationAttributes attributes) {
-        Resource single = attributes.create("", () -> Resource.named(name));
-        CallExpression key = CallExpression.read("key", "lock \"" + name + "\"", annotation.key(), attributes);
-        return key == null
-                ? invocation -> Objects.requireNonNull(single)
-                : invocation -> Resource.of(name, key.text(invocation));
-    }
-
-    private static LockSettings settings(WithLock annotation, AnnotationAttributes attributes) {
-        LockOptions any = LockOptions.defaults();
-        return new LockSettings(
-                attributes.duration("lease", annotation.lease(), any::withLease),
-                attributes.duration("waitAtMost", annotation.waitAtMost(), any::withWaitAtMost),
-                attributes.duration("retryInterval", annotation.retryInterval(), any::withRetryInterval),
-                attributes.number("maxRetries", annotation.maxRetries(), any::withMaxRetries),
-                attributes.duration("maximumHold", annotation.maximumHold(), any::withMaximumHold),
-                attributes.single("onLost", annotation.onLost()),
-                attributes.single("renew", annotation.renew()),
-                attributes.duration("minimumHold", annotation.minimumHold(), any::withMinimumHold),
-                attributes.single("whenBusy", annotation.whenBusy()),
-                attributes.single("onStoreFailure", annotation.onStoreFailure()),
-                attributes.valid("permits", annotation.permits(), any::withPermits));
-    }
-
     private void checkPolicies(List<String> problems) {
-        if (skips()) {
+        if (declared.stream().anyMatch(lock -> lock.whenBusy() == WhenBusy.SKIP)) {
             checkCanSkip("whenBusy", problems);
         }
-        if (onStoreFailure == OnStoreFailure.SKIP) {
+        if (onStoreFailure() == OnStoreFailure.SKIP) {
             checkCanSkip("onStoreFailure", problems);
         }
-        if (onStoreFailure == OnStoreFailure.PROCEED
+        if (onStoreFailure() == OnStoreFailure.PROCEED
                 && (result.isPublisher() || AnnotatedElementUtils.hasAnnotation(method, AtomicOperation.class))) {
             problems.add("onStoreFailure: an operation, a Mono or a Flux does not run without its lock."
                     + " Set onStoreFailure to FAIL or SKIP on the method.");

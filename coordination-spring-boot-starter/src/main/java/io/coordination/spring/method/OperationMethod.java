@@ -61,7 +61,7 @@ record OperationMethod(
             operation = operation.withKey(key.text(call));
         }
         if (lock != null) {
-            operation = operation.withLock(lock.resource(call), lock.options());
+            operation = operation.withLocks(lock.locksOf(call));
         }
         if (rollback != null) {
             operation = operation.withRollback(context -> rollback.undo(call, context, inContext));

@@ -3,8 +3,6 @@ package io.coordination.spring.method;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockNotAcquiredException;
-import io.coordination.lock.OnLost;
-import io.coordination.lock.Resource;
 import org.aopalliance.intercept.MethodInvocation;
 import org.springframework.aop.ProxyMethodInvocation;
 import reactor.core.publisher.Flux;
@@ -23,14 +21,14 @@ record ReactiveCall(LockedMethod method) implements MethodCall {
 
     private Flux<Object> values(ProxyMethodInvocation call, ContextView context) {
         SubscriptionLease lease = new SubscriptionLease();
-        Resource resource = method.resource(call);
-        Mono<Lease> acquisition = lease.acquire(resource, method, context)
+        Mono<Lease> acquisition = lease.acquire(
+                        method.locksOf(call), method.locks().get(), context)
                 .onErrorResume(
                         LockNotAcquiredException.class,
                         refused -> method.skips(refused) ? Mono.empty() : Mono.error(refused));
         return Flux.usingWhen(
                         acquisition,
-                        held -> body(call, held).contextWrite(inside -> LeaseContext.with(inside, resource, held)),
+                        held -> body(call, held).contextWrite(inside -> LeaseContext.with(inside, held)),
                         ReactiveCall::release,
                         ReactiveCall::releaseAfter,
                         ReactiveCall::release)
@@ -39,7 +37,7 @@ record ReactiveCall(LockedMethod method) implements MethodCall {
 
     private Flux<Object> body(ProxyMethodInvocation call, Lease lease) {
         Flux<Object> body = Flux.from(Publishers.ofCall(call));
-        if (method.options().onLost() == OnLost.INTERRUPT) {
+        if (method.endsWhenLost()) {
             // Completes instead of failing: takeUntilOther cancels the body only then
             body = body.takeUntilOther(Mono.create(sink -> lease.onLost(loss -> sink.success())));
         }

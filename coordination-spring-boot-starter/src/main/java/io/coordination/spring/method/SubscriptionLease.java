@@ -1,8 +1,8 @@
 package io.coordination.spring.method;
 
+import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
-import io.coordination.lock.LeaseLostException;
-import io.coordination.lock.Resource;
+import io.coordination.lock.LockSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +15,10 @@ final class SubscriptionLease {
     private @Nullable Lease granted;
     private boolean hasEnded;
 
-    /** Obtains the lease at subscription. Re-enters if the surrounding publisher holds the resource. */
-    Mono<Lease> acquire(Resource resource, LockedMethod method, ContextView context) {
+    /** Obtains the lease at subscription. Re-enters the resources that surrounding publishers hold. */
+    Mono<Lease> acquire(LockSet wanted, DistributedLockManager locks, ContextView context) {
         return Mono.create(sink -> {
-            CompletableFuture<Lease> pending = request(resource, method, context);
+            CompletableFuture<Lease> pending = locks.acquireAllAsync(wanted, LeaseContext.held(context));
             sink.onCancel(() -> pending.cancel(false));
             CompletableFuture<Lease> unused = pending.whenComplete((lease, failure) -> {
                 if (failure != null) {
@@ -31,20 +31,6 @@ final class SubscriptionLease {
                 }
             });
         });
-    }
-
-    private static CompletableFuture<Lease> request(Resource resource, LockedMethod method, ContextView context) {
-        Lease outer = LeaseContext.find(context, resource);
-        if (outer != null) {
-            try {
-                return CompletableFuture.completedFuture(outer.reenter());
-            } catch (LeaseLostException lost) {
-                return CompletableFuture.failedFuture(lost);
-            } catch (IllegalStateException expected) {
-                // The context outlived the lease, and gives no right any more
-            }
-        }
-        return method.locks().get().acquireAsync(resource, method.options());
     }
 
     private boolean take(Lease lease) {

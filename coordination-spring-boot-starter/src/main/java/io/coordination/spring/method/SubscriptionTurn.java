@@ -4,11 +4,17 @@ import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseFrame;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LeaseState;
+import io.coordination.lock.Resource;
 import io.coordination.operation.AsyncOperationBody;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.Operation;
 import io.coordination.operation.OperationContext;
 import io.coordination.operation.OperationHandle;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import org.aopalliance.intercept.MethodInvocation;
@@ -60,8 +66,8 @@ final class SubscriptionTurn {
                     .<OperationContext>getOrEmpty(OperationContext.class)
                     .or(executor::current)
                     .orElse(null);
-            Lease held = heldAround();
-            if (outer == null && held == null) {
+            List<Lease> held = heldAround();
+            if (outer == null && held.isEmpty()) {
                 follow(executor.submit(operation));
             } else if (outer != null && method.beginsAtOnce()) {
                 startWithin(outer, held, operation);
@@ -89,12 +95,11 @@ final class SubscriptionTurn {
     /** The Reactor context of the method's publisher. */
     Context within(Context context, OperationContext operation) {
         Context inside = context.put(OperationContext.class, operation);
-        LockedMethod lock = method.lock();
-        return lock == null
+        return method.lock() == null
                 ? inside
                 : operation
                         .lease()
-                        .map(lease -> LeaseContext.with(inside, lock.resource(call.invocation()), lease))
+                        .map(lease -> LeaseContext.with(inside, lease))
                         .orElse(inside);
     }
 
@@ -104,14 +109,20 @@ final class SubscriptionTurn {
         return cancellation == null ? new CancellationException("The subscription was cancelled.") : cancellation;
     }
 
-    /** The lease that the surrounding publisher holds on the resource; null if it holds none. */
-    private @Nullable Lease heldAround() {
+    /** The leases that surrounding publishers hold on the resources of this call. */
+    private List<Lease> heldAround() {
         LockedMethod lock = method.lock();
-        return lock == null ? null : LeaseContext.find(surroundings, lock.resource(call.invocation()));
+        Map<Resource, Lease> held = LeaseContext.held(surroundings);
+        return lock == null || held.isEmpty()
+                ? List.of()
+                : lock.locksOf(call.invocation()).resources().stream()
+                        .map(held::get)
+                        .filter(Objects::nonNull)
+                        .toList();
     }
 
     private void startWithin(
-            @Nullable OperationContext outer, @Nullable Lease held, Operation<@Nullable Object> operation) {
+            @Nullable OperationContext outer, List<Lease> held, Operation<@Nullable Object> operation) {
         try {
             follow(startUnder(held, outer, operation));
         } catch (InterruptedException interrupted) {
@@ -122,24 +133,29 @@ final class SubscriptionTurn {
         }
     }
 
-    /** Opens the frame of the surrounding lease meanwhile: so the operation re-enters, and does not wait for itself. */
-    @SuppressWarnings("try") // the frame is only closed
+    /** Opens the frames of the surrounding leases meanwhile: so the operation re-enters, and does not wait for itself. */
     private OperationHandle<@Nullable Object> startUnder(
-            @Nullable Lease held, @Nullable OperationContext outer, Operation<@Nullable Object> operation)
+            List<Lease> held, @Nullable OperationContext outer, Operation<@Nullable Object> operation)
             throws InterruptedException {
-        if (held == null || held.state() == LeaseState.RELEASED) {
-            return start(outer, operation);
-        }
-        OperationHandle<@Nullable Object> handle = null;
-        try (LeaseFrame frame = held.enter()) {
-            handle = start(outer, operation);
-        } catch (LeaseLostException lost) {
-            if (handle == null) {
-                throw lost;
+        Deque<LeaseFrame> frames = new ArrayDeque<>();
+        try {
+            for (Lease lease : held) {
+                if (lease.state() != LeaseState.RELEASED) {
+                    frames.push(lease.enter());
+                }
             }
+            return start(outer, operation);
+        } finally {
+            frames.forEach(SubscriptionTurn::leave);
+        }
+    }
+
+    private static void leave(LeaseFrame frame) {
+        try {
+            frame.close();
+        } catch (LeaseLostException expected) {
             // The operation has the same grant, and reports the loss
         }
-        return handle;
     }
 
     private OperationHandle<@Nullable Object> start(

@@ -163,6 +163,13 @@ class LockKeyTests {
     }
 
     @Test
+    void theWarningAboutACollectionOfEntitiesAdvisesAProjection(CapturedOutput output) {
+        run(shop -> assertThat(shop.any(List.of(new Ticket(7, "open")))).isEqualTo("7"));
+
+        assertThat(output).containsOnlyOnce("Write \"#value.![id]\"");
+    }
+
+    @Test
     void propertiesAreFilledIn() {
         LockContext.with(Shop.class, Regions.class)
                 .withPropertyValues("shop.region=north")
@@ -193,8 +200,8 @@ class LockKeyTests {
     @Test
     void aKeyThatIsNotOneValueIsRefused() {
         run(shop -> {
-            assertThatThrownBy(() -> shop.any(List.of(1))).hasMessageContaining("not a single value");
-            assertThatThrownBy(() -> shop.any(new int[] {1})).hasMessageContaining("not a single value");
+            assertThatThrownBy(() -> shop.any(Map.of(1, 2))).hasMessageContaining("not a single value");
+            assertThatThrownBy(() -> shop.any(new byte[] {1})).hasMessageContaining("not a single value");
             assertThatThrownBy(() -> shop.any(Optional.empty())).hasMessageContaining("is null");
             assertThatThrownBy(() -> shop.any(new Object())).hasMessageContaining("no text of its own");
         });

@@ -1,0 +1,104 @@
+package io.coordination.spring.method;
+
+import io.coordination.annotation.OnStoreFailure;
+import io.coordination.annotation.WhenBusy;
+import io.coordination.annotation.WithLock;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationConfigurationException;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+
+/**
+ * One {@code @WithLock} of a method, with the settings of its name.
+ *
+ * @param key null if the name has one lock
+ */
+record DeclaredLock(
+        String name,
+        boolean hasDefaultName,
+        @Nullable CallExpression key,
+        LockOptions options,
+        WhenBusy whenBusy,
+        OnStoreFailure onStoreFailure) {
+
+    /** The resources of one call. Empty if the key is an empty collection. */
+    List<Resource> resources(MethodInvocation invocation) {
+        if (key == null) {
+            return List.of(Resource.named(name));
+        }
+        List<String> keys = key.keys(invocation);
+        List<Resource> resources = new ArrayList<>(keys.size());
+        for (String each : keys) {
+            resources.add(Resource.of(name, each));
+        }
+        return resources;
+    }
+
+    /**
+     * Finds the annotations of the nearest declaration of the method that has any, whether they are repeated or carried by other annotations.
+     *
+     * @throws AnnotationConfigurationException if an annotation contradicts itself
+     */
+    static List<WithLock> annotationsOf(Method method) {
+        List<MergedAnnotation<WithLock>> all = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).stream(
+                        WithLock.class)
+                .toList();
+        List<WithLock> nearest = all.stream()
+                .filter(each -> each.getAggregateIndex() == all.get(0).getAggregateIndex())
+                .map(MergedAnnotation::synthesize)
+                .distinct()
+                .toList();
+        // Spring prefers an inherited direct annotation to a composed one. Instances of all releases must choose the
+        // same lock.
+        WithLock preferred =
+                nearest.size() == 1 ? AnnotatedElementUtils.findMergedAnnotation(method, WithLock.class) : null;
+        return preferred == null ? nearest : List.of(preferred);
+    }
+
+    /** The result must not be used if {@code attributes} has problems afterwards. */
+    static DeclaredLock read(WithLock annotation, AnnotationAttributes attributes, ConfiguredLocks configured) {
+        attributes.checkName(annotation.name());
+        boolean hasDefaultName = annotation.name().isEmpty();
+        String name =
+                hasDefaultName ? MethodNames.name(attributes.method()) : attributes.resolve("name", annotation.name());
+        // Refuses a name that no lock may have
+        attributes.create("", () -> Resource.named(name));
+        CallExpression key = CallExpression.read("key", "lock \"" + name + "\"", annotation.key(), attributes);
+        LockSettings settings = configured.settings(name, settings(annotation, attributes));
+        LockOptions options = attributes.create(
+                "the settings of coordination.locks for \"" + name + "\": ",
+                () -> settings.over(LockOptions.defaults()));
+        return new DeclaredLock(
+                name,
+                hasDefaultName,
+                key,
+                Objects.requireNonNullElse(options, LockOptions.defaults()),
+                Objects.requireNonNullElse(settings.whenBusy(), WhenBusy.FAIL),
+                Objects.requireNonNullElse(settings.onStoreFailure(), OnStoreFailure.FAIL));
+    }
+
+    private static LockSettings settings(WithLock annotation, AnnotationAttributes attributes) {
+        LockOptions any = LockOptions.defaults();
+        return new LockSettings(
+                attributes.duration("lease", annotation.lease(), any::withLease),
+                attributes.duration("waitAtMost", annotation.waitAtMost(), any::withWaitAtMost),
+                attributes.duration("retryInterval", annotation.retryInterval(), any::withRetryInterval),
+                attributes.number("maxRetries", annotation.maxRetries(), any::withMaxRetries),
+                attributes.duration("maximumHold", annotation.maximumHold(), any::withMaximumHold),
+                attributes.single("onLost", annotation.onLost()),
+                attributes.single("renew", annotation.renew()),
+                attributes.duration("minimumHold", annotation.minimumHold(), any::withMinimumHold),
+                attributes.single("whenBusy", annotation.whenBusy()),
+                attributes.single("onStoreFailure", annotation.onStoreFailure()),
+                attributes.valid("permits", annotation.permits(), any::withPermits));
+    }
+}
