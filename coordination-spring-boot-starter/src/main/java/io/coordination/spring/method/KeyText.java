@@ -1,7 +1,10 @@
 package io.coordination.spring.method;
 
 import java.lang.reflect.AnnotatedElement;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -43,14 +46,23 @@ final class KeyText implements TypeConverter {
     @Nullable
     String of(Object value) {
         String exact = exact(value);
-        if (exact != null) {
+        Class<?> type = value.getClass();
+        if (exact != null && !hasOwnConverter(value)) {
             return exact;
         }
-        Class<?> type = value.getClass();
         if (!BeanUtils.isSimpleValueType(type) && conversion.canConvert(type, String.class)) {
             return conversion.convert(value, String.class);
         }
         return value instanceof Enum<?> constant ? constant.name() : value.toString();
+    }
+
+    /** A converter of the application decides about a record, however the numbers in it are written. Spring's fallback is {@code toString}. */
+    private boolean hasOwnConverter(Object value) {
+        return value instanceof Record
+                && conversion.canConvert(value.getClass(), String.class)
+                && !EntityId.of(value.getClass()).isDeclared()
+                && !PortableText.dependsOnMachine(value)
+                && !value.toString().equals(conversion.convert(value, String.class));
     }
 
     @Override
@@ -68,7 +80,24 @@ final class KeyText implements TypeConverter {
         if (exact != null) {
             return exact;
         }
+        Object single = ObjectUtils.unwrapOptional(value);
+        if (single instanceof Collection<?> || ObjectUtils.isArray(single)) {
+            Object elements = withPortableElements(single);
+            return standard.convertValue(elements, TypeDescriptor.forObject(elements), to);
+        }
         return standard.canConvert(from, to) ? standard.convertValue(value, from, to) : value.toString();
+    }
+
+    private static @Nullable Object withPortableElements(@Nullable Object given) {
+        Object value = given instanceof Optional<?> optional && optional.isPresent() ? optional.get() : given;
+        if (value instanceof Collection<?> elements) {
+            return elements.stream().map(KeyText::withPortableElements).toList();
+        }
+        if (ObjectUtils.isArray(value)) {
+            return withPortableElements(Arrays.asList(ObjectUtils.toObjectArray(value)));
+        }
+        String portable = PortableText.of(value);
+        return portable == null ? value : portable;
     }
 
     private @Nullable String exact(Object value) {

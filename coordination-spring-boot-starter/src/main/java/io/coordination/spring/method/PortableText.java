@@ -5,19 +5,26 @@ import java.lang.reflect.Modifier;
 import java.net.InetAddress;
 import java.time.OffsetDateTime;
 import java.time.chrono.ChronoZonedDateTime;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Calendar;
+import java.util.Collection;
 import java.util.Date;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.StringJoiner;
 import java.util.TimeZone;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 
-/** Texts for values whose {@code toString} differs between machines. */
+/** Texts for values whose {@code toString} differs between machines, or between equal numbers. */
 final class PortableText {
 
     private static final ClassValue<List<Field>> COMPONENTS = new ClassValue<>() {
@@ -31,10 +38,28 @@ final class PortableText {
         }
     };
 
-    private PortableText() {}
+    private static final PortableText WITH_NUMBERS = new PortableText(NumberText::of);
+    private static final PortableText WITHOUT_NUMBERS = new PortableText(number -> null);
 
-    /** Null if {@code toString} is the same on all machines. Moments are written in UTC. */
+    private final Function<Number, @Nullable String> numbers;
+
+    private PortableText(Function<Number, @Nullable String> numbers) {
+        this.numbers = numbers;
+    }
+
+    /** Null if {@code toString} can stay. Moments are written in UTC, and numbers as {@link NumberText} says. */
     static @Nullable String of(@Nullable Object value) {
+        return WITH_NUMBERS.text(value);
+    }
+
+    static boolean dependsOnMachine(Object value) {
+        return WITHOUT_NUMBERS.text(value) != null;
+    }
+
+    private @Nullable String text(@Nullable Object value) {
+        if (value instanceof Number number && !(value instanceof Record)) {
+            return numbers.apply(number);
+        }
         if (value instanceof Date date) {
             // These two have no time zone
             return date instanceof java.sql.Date || date instanceof java.sql.Time
@@ -59,15 +84,15 @@ final class PortableText {
         return value instanceof Record ? ofRecord(value) : null;
     }
 
-    /** Null if the texts of all components are the same on all machines, or if the record overrides {@code toString}. */
-    private static @Nullable String ofRecord(Object value) {
+    /** Null if the texts of all components can stay, or if the record overrides {@code toString}. */
+    private @Nullable String ofRecord(Object value) {
         String name = value.getClass().getSimpleName();
         StringJoiner generated = new StringJoiner(", ", name + "[", "]");
         StringJoiner exact = new StringJoiner(", ", name + "[", "]");
         for (Field component : COMPONENTS.get(value.getClass())) {
             Object part = ReflectionUtils.getField(component, value);
             generated.add(component.getName() + "=" + part);
-            exact.add(component.getName() + "=" + Objects.requireNonNullElse(of(part), inOrder(part)));
+            exact.add(component.getName() + "=" + ofPart(part));
         }
         return generated.toString().equals(value.toString())
                         && !exact.toString().equals(generated.toString())
@@ -75,10 +100,24 @@ final class PortableText {
                 : null;
     }
 
-    /** Each JVM has the elements of {@code Set.of(...)} in an order of its own. */
-    private static String inOrder(@Nullable Object part) {
-        return part instanceof Set<?> set && !(part instanceof SortedSet)
-                ? set.stream().map(String::valueOf).sorted().toList().toString()
-                : String.valueOf(part);
+    /** Writes a component of a record as {@code toString} does, with the texts of this class for the values in it. */
+    private String ofPart(@Nullable Object part) {
+        if (part instanceof Set<?> set && !(part instanceof SortedSet)) {
+            // Each JVM has the elements of Set.of(...) in an order of its own
+            return set.stream().map(this::ofPart).sorted().toList().toString();
+        }
+        String plain = String.valueOf(part);
+        if (part instanceof Collection<?> elements && plain.equals(new ArrayList<>(elements).toString())) {
+            return elements.stream().map(this::ofPart).toList().toString();
+        }
+        if (part instanceof Map<?, ?> map && plain.equals(new LinkedHashMap<>(map).toString())) {
+            return map.entrySet().stream()
+                    .map(entry -> ofPart(entry.getKey()) + "=" + ofPart(entry.getValue()))
+                    .collect(Collectors.joining(", ", "{", "}"));
+        }
+        if (part instanceof Optional<?> optional) {
+            return optional.map(this::ofPart).toString();
+        }
+        return Objects.requireNonNullElse(text(part), plain);
     }
 }

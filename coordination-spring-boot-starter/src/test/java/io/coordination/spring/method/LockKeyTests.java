@@ -78,7 +78,7 @@ class LockKeyTests {
         keys.put(() -> 1_234_567L, "1234567");
         keys.put(() -> new BigInteger("1234567"), "1234567");
         keys.put(() -> 1234.5, "1234.5");
-        keys.put(() -> new BigDecimal("1234.50"), "1234.50");
+        keys.put(() -> new BigDecimal("1234.50"), "1234.5");
         keys.put(() -> new UUID(1, 2), "00000000-0000-0001-0000-000000000002");
         keys.put(() -> Thread.State.NEW, "NEW");
         keys.put(() -> Kind.INNER, "INNER");

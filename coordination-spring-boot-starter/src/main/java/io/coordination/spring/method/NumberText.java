@@ -1,0 +1,49 @@
+package io.coordination.spring.method;
+
+import io.coordination.lock.Resource;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
+
+/** Writes equal numbers as equal texts, whatever their type and scale: 1.50 as "1.5", and 1.0 and 1E+2 as the integers "1" and "100". */
+final class NumberText {
+    private NumberText() {}
+
+    /** Null for integer types, infinities and NaN, whose {@code toString} is already that text. */
+    static @Nullable String of(Number number) {
+        if (number instanceof BigDecimal decimal) {
+            return ofDecimal(decimal);
+        }
+        boolean isBinary = number instanceof Double || number instanceof Float;
+        return isBinary && Double.isFinite(number.doubleValue()) ? ofDecimal(shortestDecimal(number)) : null;
+    }
+
+    private static String ofDecimal(BigDecimal number) {
+        if (number.signum() == 0) {
+            return "0";
+        }
+        // Not stripTrailingZeros, which divides once for each zero, and throws if the scale overflows
+        String digits = number.unscaledValue().toString();
+        int zeros =
+                digits.length() - StringUtils.trimTrailingCharacter(digits, '0').length();
+        BigDecimal stripped = number.setScale(
+                (int) Math.max(Integer.MIN_VALUE, (long) number.scale() - zeros), RoundingMode.UNNECESSARY);
+        boolean isIntegerThatFits =
+                stripped.scale() < 0 && (long) stripped.precision() - stripped.scale() <= Resource.LONGEST;
+        return isIntegerThatFits ? stripped.toPlainString() : stripped.toString();
+    }
+
+    /** Rounds to the fewest digits that still identify the value. {@code toString} has other digits before JDK 19 than since. */
+    private static BigDecimal shortestDecimal(Number binary) {
+        BigDecimal exact = new BigDecimal(binary.doubleValue());
+        for (int digits = 1; ; digits++) {
+            BigDecimal rounded = exact.round(new MathContext(digits, RoundingMode.HALF_EVEN));
+            double parsed = binary instanceof Float ? rounded.floatValue() : rounded.doubleValue();
+            if (parsed == binary.doubleValue()) {
+                return rounded;
+            }
+        }
+    }
+}
