@@ -209,6 +209,14 @@ class ArchitectureTests {
             io.coordination.connection.ConnectionStateSynchronizer
             io.coordination.connection.ConnectionStatus
             io.coordination.connection.ConnectionsBuilder
+            io.coordination.deadlock.DeadlockDetector
+            io.coordination.lock.Deadlock
+            io.coordination.lock.DeadlockSearch
+            io.coordination.lock.LockDeadlockException
+            io.coordination.lock.LockSet
+            io.coordination.lock.LongWaits
+            io.coordination.lock.Permit
+            io.coordination.lock.PermitStatus
             io.coordination.state.AtomicStateManager
             io.coordination.state.SharedStateException
             io.coordination.state.SharedStateStore

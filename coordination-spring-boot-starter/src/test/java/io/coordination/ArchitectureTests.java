@@ -116,6 +116,8 @@ class ArchitectureTests {
             io.coordination.spring.autoconfigure.MessageProperties
             io.coordination.spring.autoconfigure.OperationProperties
             io.coordination.spring.autoconfigure.AnnotatedMethodsAutoConfiguration
+            io.coordination.spring.autoconfigure.DeadlockDetectionAutoConfiguration
+            io.coordination.spring.autoconfigure.PermitLimitsAutoConfiguration
             io.coordination.spring.event.LeaderChanged
             io.coordination.spring.event.LeadershipGranted
             io.coordination.spring.event.LeadershipRevoked
@@ -149,6 +151,7 @@ class ArchitectureTests {
             io.coordination.spring.page.OpenTransactions
             io.coordination.spring.page.PageSettings
             io.coordination.spring.page.Timeline
+            io.coordination.spring.permits.PermitLimits
             io.coordination.spring.surroundings.LayeredSurroundings
             io.coordination.spring.surroundings.LogKeys
             io.coordination.spring.surroundings.PropagatedContext

@@ -122,6 +122,10 @@ final class EffectRunner {
 
     // ---- waiters
 
+    void permitsRequested(Resource lock, int permits) {
+        observers.tell(observer -> observer.permitsRequested(lock, permits));
+    }
+
     private void give(Grant grant) {
         Waiter waiter = grant.waiter;
         census.settled();

@@ -1,5 +1,6 @@
 package io.coordination.lock;
 
+import java.util.Map;
 import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.RunningBody;
@@ -74,6 +75,11 @@ final class LeaseHandle implements Lease {
     }
 
     @Override
+    public Map<Resource, Lease> byResource() {
+        return Map.of(grant.waiter.requested, this);
+    }
+
+    @Override
     public LeaseState state() {
         if (!grant.isOver() && !isClosed()) {
             Moment now = manager.time.now();
@@ -134,7 +140,7 @@ final class LeaseHandle implements Lease {
     @Override
     public LeaseFrame enter() {
         ensureHeld();
-        manager.workListeners.beforeWork(this);
+        prepareCallingThread();
         // From now on only frames tell who holds it: a lease that outlives its frame belongs to asynchronous work
         grant.isBare = false;
         return manager.frames.push(this);
@@ -152,7 +158,7 @@ final class LeaseHandle implements Lease {
 
     /** As {@link #close}, for a lease under which no work was done. If this is the last handle, the minimum hold does not apply. */
     void closeUnused() {
-        if (CLOSED.compareAndSet(this, 0, 1) && grant.closeHandle()) {
+        if (closeHandle()) {
             step((lock, now) -> lock.giveUp(grant.waiter, now));
         }
     }
@@ -204,6 +210,10 @@ final class LeaseHandle implements Lease {
         return grant.isOver()
                 ? stripe.step(resource(), grant, (lock, ended, now) -> lock.confirmation(ended))
                 : Releases.NONE_PENDING;
+    }
+
+    void prepareCallingThread() {
+        manager.workListeners.beforeWork(this, grant.grantedAt.nanos());
     }
 
     /** Marks the calling thread as the holder, before it gets the handle. */

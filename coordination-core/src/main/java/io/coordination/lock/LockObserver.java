@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface LockObserver {
 
+    /** A caller asks for one of several permits. If it gets one, later events name the {@linkplain Permit#resource() resource of that permit}. */
+    default void permitsRequested(Resource lock, int permits) {}
+
     /** An acquisition has to wait. Exactly one of acquired and notAcquired follows. */
     default void waiting(Resource resource) {}
 

@@ -80,12 +80,7 @@ final class StripedLockManager implements DistributedLockManager {
 
     @Override
     public Lease acquire(Resource resource, LockOptions options) throws InterruptedException {
-        Lease entered = frames.reenter(resource);
-        if (entered != null) {
-            return entered;
-        }
-        Waiter waiter = begin(resource, options);
-        return readyForWork(lease(waiter, await(waiter)));
+        return readyForWork(take(resource, options));
     }
 
     @Override
@@ -98,13 +93,32 @@ final class StripedLockManager implements DistributedLockManager {
         Outcome outcome = await(waiter);
         return outcome instanceof Refusal refusal && refusal.reason() == LockNotAcquiredException.Reason.BUSY
                 ? Optional.empty()
-                : Optional.of(readyForWork(lease(waiter, outcome)));
+                : Optional.of(readyForWork(leaseOfThisThread(waiter, outcome)));
     }
 
-    private Lease readyForWork(LeaseHandle lease) {
+    private Lease take(Resource resource, LockOptions options) throws InterruptedException {
+        Lease entered = frames.reenter(resource);
+        if (entered != null) {
+            return entered;
+        }
+        Waiter waiter = begin(resource, options);
+        return leaseOfThisThread(waiter, await(waiter));
+    }
+
+    private Lease leaseOfThisThread(Waiter waiter, Outcome outcome) {
+        LeaseHandle lease = lease(waiter, outcome);
         lease.belongsToCallingThread();
+        return lease;
+    }
+
+    /** @param lease a handle, or a group of handles */
+    private static Lease readyForWork(Lease lease) {
         try {
-            forHandles.workListeners().beforeWork(lease);
+            if (lease instanceof LeaseHandle handle) {
+                handle.prepareCallingThread();
+            } else {
+                lease.byResource().values().forEach(each -> ((LeaseHandle) each).prepareCallingThread());
+            }
             return lease;
         } catch (RuntimeException | Error failed) {
             lease.closeAndWait();
@@ -165,7 +179,7 @@ final class StripedLockManager implements DistributedLockManager {
 
     @Override
     public Lease acquireAll(LockSet locks) throws InterruptedException {
-        return BlockingGroupAcquisition.acquire(locks, time, this::acquire);
+        return readyForWork(BlockingGroupAcquisition.acquire(locks, time, this::take));
     }
 
     @Override
@@ -280,6 +294,7 @@ final class StripedLockManager implements DistributedLockManager {
 
         if (options.permits() > 1) {
             Permit.requireRoomForNumbers(resource, options.permits());
+            runner.permitsRequested(resource, options.permits());
         }
         Refusal refusal = census.admit();
         if (refusal == null && options.permits() == 1) {

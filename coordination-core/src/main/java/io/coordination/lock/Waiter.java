@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** One acquisition, and the future of its outcome. The ticket and {@code told} belong to the {@link ResourceLock} that made it. */
-sealed class Waiter extends CompletableFuture<Outcome> permits Place {
+class Waiter extends CompletableFuture<Outcome> {
 
     final Resource resource;
 

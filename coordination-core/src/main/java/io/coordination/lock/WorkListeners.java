@@ -24,12 +24,11 @@ final class WorkListeners {
         this.time = time;
     }
 
-    void beforeWork(LeaseHandle lease) {
+    void beforeWork(Lease lease, long grantedAt) {
         if (listeners.isEmpty()) {
             return;
         }
         LastCall last = lastCall.get();
-        long grantedAt = lease.grant().grantedAt.nanos();
         if (last.began < grantedAt || (last.began == grantedAt && !lease.token().equals(last.token))) {
             long began = time.nanos();
             listeners.forEach(listener -> listener.beforeWork(lease));

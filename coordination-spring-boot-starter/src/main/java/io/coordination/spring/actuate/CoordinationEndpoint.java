@@ -5,6 +5,7 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockStatus;
 import io.coordination.spring.actuate.CoordinationReport.EndedRow;
 import io.coordination.spring.actuate.CoordinationReport.HeldRow;
+import io.coordination.spring.actuate.CoordinationReport.PermitsRow;
 import io.coordination.spring.actuate.CoordinationReport.Totals;
 import io.coordination.spring.actuate.CoordinationReport.WaitingRow;
 import java.util.Comparator;
@@ -77,7 +78,18 @@ public final class CoordinationEndpoint {
                 messages == null ? null : messages.report(name, most),
                 coordinator == null ? null : elections(coordinator, name, most),
                 states == null ? null : states.states(name, most),
-                states == null ? null : states.connections(name, most));
+                states == null ? null : states.connections(name, most),
+                permits(name, most));
+    }
+
+    private @Nullable List<PermitsRow> permits(@Nullable String name, int maximum) {
+        List<PermitsRow> rows = locks.permits().stream()
+                .map(PermitsRow::of)
+                .filter(row -> name == null || row.name().equals(name))
+                .sorted(Comparator.comparing(PermitsRow::name).thenComparing(PermitsRow::key))
+                .limit(maximum)
+                .toList();
+        return rows.isEmpty() ? null : rows;
     }
 
     private static List<ElectionRow> elections(InstanceCoordinator coordinator, @Nullable String name, int most) {

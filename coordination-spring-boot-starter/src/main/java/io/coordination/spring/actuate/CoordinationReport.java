@@ -1,5 +1,6 @@
 package io.coordination.spring.actuate;
 
+import io.coordination.lock.PermitStatus;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coordination.lock.EndedLease;
 import io.coordination.lock.Holder;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param states of the state managers that are beans
  * @param connections of all instances, those of this one first
  * @param elections absent without a coordinator, or with several
+ * @param permits locks with several permits that this instance holds or waits for; absent if there is none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record CoordinationReport(
@@ -40,7 +42,15 @@ public record CoordinationReport(
         @Nullable MessagesReport messages,
         @Nullable List<ElectionRow> elections,
         @Nullable List<StateRow> states,
-        @Nullable List<ConnectionRow> connections) {
+        @Nullable List<ConnectionRow> connections,
+        @Nullable List<PermitsRow> permits) {
+
+    /** A report without permits. */
+    public CoordinationReport(String node, String scope, String store, Totals totals, List<HeldRow> held, List<WaitingRow> waiting, List<EndedRow> history,
+        @Nullable PeerReport peers, @Nullable OperationsReport operations, @Nullable MessagesReport messages, @Nullable List<ElectionRow> elections,
+        @Nullable List<StateRow> states, @Nullable List<ConnectionRow> connections) {
+        this(node, scope, store, totals, held, waiting, history, peers, operations, messages, elections, states, connections, null);
+    }
 
     /**
      * Numbers over all locks of this instance.
@@ -100,6 +110,19 @@ public record CoordinationReport(
         static WaitingRow of(LockStatus status) {
             return new WaitingRow(
                     status.resource().name(), status.resource().key(), status.waiting(), status.heldElsewhere());
+        }
+    }
+
+    /**
+     * A lock with several permits. Each held permit also has a {@link HeldRow}.
+     *
+     * @param permits of all instances together
+     * @param held by this instance
+     */
+    public record PermitsRow(String name, String key, int permits, int held, int waiting) {
+
+        static PermitsRow of(PermitStatus status) {
+            return new PermitsRow(status.lock().name(), status.lock().key(), status.limit(), status.held(), status.waiting());
         }
     }
 

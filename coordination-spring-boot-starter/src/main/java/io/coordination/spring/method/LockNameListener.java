@@ -9,4 +9,9 @@ public interface LockNameListener {
 
     /** An annotated method uses the lock of this name, as it is written in meters and properties. */
     void lockNamed(String name);
+
+    /** As {@link #lockNamed(String)}, which it calls by default, with the number of permits of the lock. */
+    default void lockNamed(String name, int permits) {
+        lockNamed(name);
+    }
 }

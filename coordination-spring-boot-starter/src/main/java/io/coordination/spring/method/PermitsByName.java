@@ -1,5 +1,6 @@
 package io.coordination.spring.method;
 
+import java.util.Objects;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,5 +19,9 @@ final class PermitsByName {
                     + ". All uses of a name must have the same number. Change one of them, or set coordination.locks.names["
                     + name + "].permits.");
         }
+    }
+
+    int of(String name) {
+        return Objects.requireNonNull(firstUses.get(name)).permits();
     }
 }

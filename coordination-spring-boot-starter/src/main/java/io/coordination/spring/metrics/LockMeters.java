@@ -41,6 +41,16 @@ public final class LockMeters implements LockObserver, LockNameListener {
     }
 
     @Override
+    public void lockNamed(String name, int permits) {
+        byName.of(name).permits.set(permits);
+    }
+
+    @Override
+    public void permitsRequested(Resource lock, int permits) {
+        lockNamed(lock.name(), permits);
+    }
+
+    @Override
     public void waiting(Resource resource) {
         OfName meters = byName.of(resource.name());
         meters.waiting.incrementAndGet();
@@ -84,6 +94,7 @@ public final class LockMeters implements LockObserver, LockNameListener {
 
         private final AtomicInteger active = new AtomicInteger();
         private final AtomicInteger waiting = new AtomicInteger();
+        private final AtomicInteger permits = new AtomicInteger(1);
         private volatile @Nullable Timer acquired;
         private volatile @Nullable Timer busy;
         private volatile @Nullable Timer cancelled;
@@ -104,6 +115,7 @@ public final class LockMeters implements LockObserver, LockNameListener {
             deadlocks = meters.counter("deadlocks", "Acquisitions that were refused to break a deadlock");
             meters.gauge("active", "Leases held now", active, AtomicInteger::get);
             meters.gauge("waiting", "Acquisitions that wait now", waiting, AtomicInteger::get);
+            meters.gauge("permits", "Callers that may hold one key at once, on all instances together", permits, AtomicInteger::get);
         }
 
         private void leavesQueue(boolean hasWaited) {

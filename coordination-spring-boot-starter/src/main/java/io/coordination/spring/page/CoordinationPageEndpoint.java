@@ -71,7 +71,7 @@ public final class CoordinationPageEndpoint {
             answers.putAll(look(graph.likelyHolders(awaited), Question.look(part, awaited)));
             graph = new WaitGraph(answers, settings);
         }
-        return Overview.of(node, nodes, answers, graph);
+        return Overview.of(node, nodes, answers, graph, settings);
     }
 
     private Map<String, Snapshot> look(Collection<String> nodes, Question question) {

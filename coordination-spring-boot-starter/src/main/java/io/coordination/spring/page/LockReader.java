@@ -1,11 +1,13 @@
 package io.coordination.spring.page;
 
+import io.coordination.lock.PermitStatus;
 import io.coordination.lock.Acquisition;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockStatus;
 import io.coordination.lock.Resource;
 import io.coordination.spring.page.Snapshot.Lock;
 import io.coordination.spring.page.Snapshot.Party;
+import io.coordination.spring.page.Snapshot.Permits;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -50,6 +52,15 @@ record LockReader(
                 .toList();
     }
 
+    List<Permits> readPermits(List<PermitStatus> all, Question question, int maximum) {
+        return all.stream()
+                .filter(each -> matches(each.lock(), question.search()))
+                .map(each -> new Permits(each.lock().name(), each.lock().key(), each.limit(), each.held(), each.waiting()))
+                .sorted(Permits.BUSIEST_FIRST)
+                .limit(maximum)
+                .toList();
+    }
+
     private boolean matches(Resource resource, String search) {
         boolean isOurs = resource.name().equals("leader")
                 || resource.name().equals("election")
@@ -75,6 +86,7 @@ record LockReader(
                 lock.waiting(),
                 all.stream()
                         .filter(each -> !each.holds())
+                        .limit(lock.waiting())
                         .map(each -> party(each, null))
                         .toList(),
                 inDetail ? history(resource) : List.of());

@@ -1,5 +1,6 @@
 package io.coordination.spring.page;
 
+import java.util.stream.Collectors;
 import io.coordination.spring.page.Snapshot.Event;
 import io.coordination.spring.page.Snapshot.Letter;
 import io.coordination.spring.page.Snapshot.Link;
@@ -24,6 +25,7 @@ record Overview(
         List<Problem> problems,
         List<Instance> instances,
         List<WaitGraph.Row> locks,
+        List<Snapshot.Permits> permits,
         List<Snapshot.Leader> leaders,
         List<Snapshot.Operation> operations,
         List<Snapshot.State> states,
@@ -35,7 +37,7 @@ record Overview(
     /** @param links only those that are down, or go through the store */
     record Instance(String node, boolean answers, String version, int held, int waiting, List<Link> links) {}
 
-    static Overview of(String self, List<String> nodes, Map<String, Snapshot> answers, WaitGraph graph) {
+    static Overview of(String self, List<String> nodes, Map<String, Snapshot> answers, WaitGraph graph, PageSettings settings) {
         Collection<Snapshot> all = answers.values();
         Set<String> known = new TreeSet<>(nodes);
         all(all, Snapshot::links).forEach(link -> known.add(link.node()));
@@ -51,6 +53,7 @@ record Overview(
                         .toList(),
                 known.stream().map(node -> instance(node, answers.get(node))).toList(),
                 graph.rows(MOST),
+                permits(all, settings),
                 all(all, Snapshot::leaders).toList(),
                 all(all, Snapshot::operations)
                         .sorted(Comparator.comparingLong(Snapshot.Operation::millis)
@@ -63,6 +66,18 @@ record Overview(
                         .sorted(Comparator.comparingLong(Event::millis))
                         .limit(MOST)
                         .toList());
+    }
+
+    private static List<Snapshot.Permits> permits(Collection<Snapshot> all, PageSettings settings) {
+        return all(all, each -> Objects.requireNonNullElse(each.permits(), List.<Snapshot.Permits>of()))
+                .collect(Collectors.toMap(each -> List.of(each.name(), each.key()), each -> each, Snapshot.Permits::plus))
+                .values()
+                .stream()
+                .sorted(Snapshot.Permits.BUSIEST_FIRST)
+                .limit(MOST)
+                .map(each -> new Snapshot.Permits(
+                        each.name(), settings.shown(each.key()), each.permits(), each.held(), each.waiting()))
+                .toList();
     }
 
     private static <T> Stream<T> all(Collection<Snapshot> all, Function<Snapshot, List<T>> part) {

@@ -1,5 +1,6 @@
 package io.coordination.spring.page;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param actionToken has to come with an action; null if actions are off
  * @param links only those that are down, or go through the store
+ * @param permits null from release 0.2
  * @param problems that the instance can tell by itself
  */
 record Snapshot(
@@ -19,6 +21,7 @@ record Snapshot(
         int waiting,
         List<Link> links,
         List<Lock> locks,
+        @Nullable List<Permits> permits,
         List<Leader> leaders,
         List<Operation> operations,
         List<State> states,
@@ -63,6 +66,17 @@ record Snapshot(
             List<String> stack) {
         String id() {
             return threadId + " " + node;
+        }
+    }
+
+    /** A lock with several permits. */
+    record Permits(String name, String key, int permits, int held, int waiting) {
+
+        static final Comparator<Permits> BUSIEST_FIRST =
+                Comparator.comparingInt(Permits::waiting).thenComparingInt(Permits::held).reversed();
+
+        Permits plus(Permits other) {
+            return new Permits(name, key, Math.max(permits, other.permits), held + other.held, waiting + other.waiting);
         }
     }
 

@@ -1,5 +1,9 @@
 package io.coordination.spring.page;
 
+import io.coordination.lock.PermitStatus;
+import io.coordination.lock.Resource;
+import io.coordination.spring.permits.PermitLimits;
+import java.util.Set;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.DeadLetter;
 import io.coordination.causal.KeptDeadLetters;
@@ -41,6 +45,7 @@ record SnapshotReader(
     Snapshot read(Question question, int most) {
         List<LockStatus> all = locks.locks().locks();
 
+        List<PermitStatus> permits = locks.locks().permits();
         List<DeadLetter> letters = each(KeptDeadLetters.class)
                 .flatMap(kept -> kept.letters().stream())
                 .toList();
@@ -56,7 +61,8 @@ record SnapshotReader(
                         .map(member ->
                                 new Link(member.node(), member.linked() != null, member.problem(), member.detour()))
                         .toList(),
-                locks.read(all, question, most),
+                locks.read(withoutWaitersForPermits(all, permits), question, most),
+                locks.readPermits(permits, question, most),
                 leaders(),
                 each(AtomicOperationExecutor.class)
                         .flatMap(executor -> executor.operations().stream())
@@ -79,7 +85,7 @@ record SnapshotReader(
                                 node, it.subscriber(), it.topic(), it.id().toString(), settings.shown(it.cause())))
                         .toList(),
                 locks.timeline().latest(node, most),
-                Stream.of(store(), withoutLeader(), retries(), deadLetters(letters), rollbacks())
+                Stream.of(store(), permitLimits(), withoutLeader(), retries(), deadLetters(letters), rollbacks())
                         .flatMap(problems -> problems)
                         .limit(most)
                         .toList());
@@ -136,6 +142,26 @@ record SnapshotReader(
                                 settings.hideData() ? "The log of " + node + " has the reason." : problem,
                                 Map.of(),
                                 null)));
+    }
+
+    /** They wait for no single holder, so the graph of locks must not show them. */
+    private static List<LockStatus> withoutWaitersForPermits(List<LockStatus> all, List<PermitStatus> permits) {
+        Set<Resource> shared = permits.stream().map(PermitStatus::lock).collect(Collectors.toSet());
+        return all.stream()
+                .map(lock -> shared.contains(lock.resource()) ? new LockStatus(lock.resource(), lock.held(), 0, null) : lock)
+                .filter(lock -> lock.held() != null || lock.waiting() > 0)
+                .toList();
+    }
+
+    private Stream<Problem> permitLimits() {
+        return each(PermitLimits.class)
+                .flatMap(limits -> limits.disagreements().stream())
+                .map(it -> new Problem(
+                        "permits " + it.name(),
+                        it.name() + " has " + it.ours() + " permits on " + node + ", but " + it.theirs() + " on " + it.node() + ".",
+                        "The larger number applies. Give all instances the same number, unless an update is under way.",
+                        Map.of(),
+                        null));
     }
 
     private Stream<Problem> retries() {

@@ -1,5 +1,6 @@
 package io.coordination.spring.page;
 
+import io.coordination.lock.Resource;
 import io.coordination.causal.DeadLetter;
 import io.coordination.causal.MessageObserver;
 import io.coordination.causal.MessageObserver.MessagesSkipped;
@@ -84,6 +85,11 @@ public final class Timeline implements LockObserver, ElectionObserver, MessageOb
     public void lost(LeaseLoss loss) {
         add("The lease on " + settings.shown(loss.resource()) + " was lost: "
                 + loss.reason().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ".");
+    }
+
+    @Override
+    public void deadlocked(Resource resource) {
+        add("A caller was refused " + settings.shown(resource) + " to break a deadlock.");
     }
 
     @Override

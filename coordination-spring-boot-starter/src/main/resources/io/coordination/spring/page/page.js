@@ -116,6 +116,7 @@ function draw(all) {
   Object.entries({
     instances: table(['Instance', 'State', 'Version', 'Locks', 'Waiters', 'Links'], all.instances.map(instance)),
     locks: all.locks.map(lock),
+    permits: table(['Lock', 'In use', 'Waiters'], all.permits.map((it) => [`${it.name} ${it.key}`.trim(), `${it.held} of ${it.permits}`, it.waiting])),
     leaders: table(['Group', 'Leader', 'Term', 'For', 'Action'], all.leaders.map((it) => [it.group, it.node, it.term, time(it.millis), button(it.action, `${it.group}.`)])),
     operations: table(['Operation', 'Key', 'Instance', 'State', 'For', 'Thread'], all.operations.map((it) => [it.name, it.key, it.node, it.state, time(it.millis), it.thread])),
     states: table(['Name', 'Instance', 'State', 'Version'], all.states.map((it) => [it.name, it.node, it.state, it.version])),

@@ -1,5 +1,6 @@
 package io.coordination.sample.page.browser;
 
+import io.coordination.spring.autoconfigure.DeadlockDetectionAutoConfiguration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -72,6 +73,8 @@ class IncidentTests {
                             "coordination.node-id=" + node,
                             "coordination.peers.secret=a secret for tests only",
                             "coordination.election.groups.billing.priority=0",
+                            // Otherwise a deadlock would be broken before the page can show it
+                            "spring.autoconfigure.exclude=" + DeadlockDetectionAutoConfiguration.class.getName(),
                             "coordination.page.slow=1s",
                             "coordination.page.actions=true",
                             "coordination.page.hide-data=" + node.equals("web-3"));

@@ -1,0 +1,33 @@
+package io.coordination.spring.autoconfigure;
+
+import io.coordination.channel.Channel;
+import io.coordination.spring.actuate.CoordinationNode;
+import io.coordination.spring.method.ConfiguredLocks;
+import io.coordination.spring.permits.PermitLimits;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+/** Compares the numbers of permits with linked instances. */
+@AutoConfiguration(after = CoordinationAutoConfiguration.class)
+@ConditionalOnSingleCandidate(Channel.class)
+@ConditionalOnBean(name = "coordinationLockManager")
+public final class PermitLimitsAutoConfiguration {
+
+    @Bean
+    @Lazy(false)
+    PermitLimits coordinationPermitLimits(ConfiguredLocks configured, CoordinationNode node, Channel channel) {
+        PermitLimits limits = new PermitLimits();
+        configured.names().forEach((name, settings) -> {
+            if (settings.permits() != null) {
+                limits.lockNamed(name, settings.permits());
+            }
+        });
+        // With the local store, equal resources of two instances are different locks
+        if (!node.store().equals("local")) {
+            limits.compareOver(channel);
+        }
+        return limits;
+    }
+}

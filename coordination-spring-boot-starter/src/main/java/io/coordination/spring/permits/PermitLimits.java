@@ -1,0 +1,160 @@
+package io.coordination.spring.permits;
+
+import io.coordination.ProcessId;
+import io.coordination.channel.Body;
+import io.coordination.channel.Channel;
+import io.coordination.channel.Destination;
+import io.coordination.channel.Lane;
+import io.coordination.channel.MalformedMessageException;
+import io.coordination.channel.WireReader;
+import io.coordination.channel.WireWriter;
+import io.coordination.lock.LockObserver;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import io.coordination.spring.method.LockNameListener;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+/**
+ * Reports linked instances that give a lock name another number of permits. While they differ, the largest number is the limit.
+ *
+ * <p>An instance sends its numbers above 1 when a link opens, and when they change. A name for which code passes several numbers is not compared.
+ * Safe for any thread.
+ */
+public final class PermitLimits implements LockObserver, LockNameListener {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+    private static final Destination DESTINATION = new Destination("permits");
+
+    /** Further names are not compared. */
+    private static final int MAXIMUM_NAMES = 1_000;
+
+    /** Leaves room for the longest entry. */
+    private static final int FULL_BODY = Body.LONGEST - 4 * Resource.LONGEST;
+
+    private static final int VARIES = 0;
+
+    /** Another instance has {@code theirs} permits for a name, and this one has {@code ours}. */
+    public record Disagreement(String name, int ours, String node, int theirs) {}
+
+    private final Map<String, Integer> own = new ConcurrentHashMap<>();
+    private final Map<ProcessId, Map<String, Integer>> others = new ConcurrentHashMap<>();
+    private final ReentrantLock changing = new ReentrantLock();
+    private Set<Disagreement> reported = Set.of();
+    private volatile @Nullable Channel channel;
+
+    /** Begins to compare with the instances on a channel, which must share the store of this one. */
+    public void compareOver(Channel links) {
+        channel = links;
+        links.receive(DESTINATION, this::received);
+        Channel.Subscription unused = links.watch(change -> {
+            ProcessId gone = change.unlinked();
+            if (gone != null) {
+                others.remove(gone);
+                warnOfNewDisagreements();
+            }
+            if (change.linked() != null) {
+                sendTo(change.now().node());
+            }
+        });
+        changed();
+    }
+
+    @Override
+    public void lockNamed(String name) {
+        lockNamed(name, 1);
+    }
+
+    @Override
+    public void lockNamed(String name, int permits) {
+        Integer known = own.get(name);
+        if (known == null ? own.size() < MAXIMUM_NAMES : known != permits && known != VARIES) {
+            own.merge(name, permits, (before, now) -> before.equals(now) ? before : VARIES);
+            changed();
+        }
+    }
+
+    @Override
+    public void permitsRequested(Resource lock, int permits) {
+        lockNamed(lock.name(), permits);
+    }
+
+    /** {@return the present disagreements, by name and node} */
+    public List<Disagreement> disagreements() {
+        List<Disagreement> found = new ArrayList<>();
+        others.forEach((process, limits) -> limits.forEach((name, theirs) -> {
+            int ours = own.getOrDefault(name, VARIES);
+            if (ours != VARIES && ours != theirs) {
+                found.add(new Disagreement(name, ours, process.nodeId(), theirs));
+            }
+        }));
+        found.sort(Comparator.comparing(Disagreement::name).thenComparing(Disagreement::node));
+        return found;
+    }
+
+    private void changed() {
+        Channel links = channel;
+        if (links != null) {
+            links.members().forEach(member -> sendTo(member.node()));
+            warnOfNewDisagreements();
+        }
+    }
+
+    /** Under the lock, so that the last body on a link is the latest. */
+    private void sendTo(String node) {
+        Channel links = Objects.requireNonNull(channel);
+        changing.lock();
+        try {
+            WireWriter body = new WireWriter();
+            own.forEach((name, permits) -> {
+                if (permits != 1 && body.length() < FULL_BODY) {
+                    body.text(name, Resource.LONGEST);
+                    body.number(permits, LockOptions.MAXIMUM_PERMITS);
+                }
+            });
+            if (body.length() > 0 && links.hasReceiver(node, DESTINATION)) {
+                boolean unused = links.send(node, Lane.DATA, DESTINATION, body.body());
+            }
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    private void received(ProcessId from, Body body) throws MalformedMessageException {
+        WireReader reader = new WireReader(body) {};
+        Map<String, Integer> limits = new HashMap<>();
+        while (reader.hasMore()) {
+            limits.put(reader.text(Resource.LONGEST), (int) reader.number(LockOptions.MAXIMUM_PERMITS));
+        }
+        limits.values().removeIf(permits -> permits == VARIES);
+        others.put(from, limits);
+        warnOfNewDisagreements();
+    }
+
+    private void warnOfNewDisagreements() {
+        changing.lock();
+        try {
+            List<Disagreement> present = disagreements();
+            for (Disagreement each : present) {
+                if (!reported.contains(each)) {
+                    log.warn(
+                            "The instances disagree on the permits of the lock \"{}\": this one has {}, and {} has {}. Up to {} callers can hold it at once."
+                                    + " That is expected during a rolling update. Otherwise give all instances the same number.",
+                            each.name(), each.ours(), each.node(), each.theirs(), Math.max(each.ours(), each.theirs()));
+                }
+            }
+            reported = Set.copyOf(present);
+        } finally {
+            changing.unlock();
+        }
+    }
+}

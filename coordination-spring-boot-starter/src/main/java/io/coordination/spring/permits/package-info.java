@@ -1,0 +1,5 @@
+/** Compares the numbers of permits between instances. */
+@NullMarked
+package io.coordination.spring.permits;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,174 @@
+package io.coordination.spring.autoconfigure;
+
+import java.util.concurrent.BrokenBarrierException;
+import io.coordination.annotation.AtomicOperation;
+import io.coordination.annotation.WithLock;
+import io.coordination.jdbc.CopiesOnAStore;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import io.coordination.spring.actuate.CoordinationEndpoint;
+import io.coordination.spring.actuate.CoordinationReport;
+import io.coordination.spring.page.CoordinationPageEndpoint;
+import io.coordination.spring.permits.PermitLimits;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CyclicBarrier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import reactor.core.publisher.Mono;
+import static org.assertj.core.api.Assertions.assertThat;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+class PermitsTests {
+
+    private static final String PAGE = "--management.endpoints.web.exposure.include=coordination,coordinationpage";
+
+    @RegisterExtension
+    final CopiesOnAStore copies = new CopiesOnAStore();
+
+    private final CompletableFuture<String> end = new CompletableFuture<>();
+
+    @AfterEach
+    void endAllExports() {
+        end.complete("done");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"REDIS", "POSTGRESQL", "MARIADB"})
+    void twoCopiesLetThreeCallersInAndShowThem(String store) {
+        ApplicationContext left = copies.start(store, List.of(Shop.class), PAGE);
+        ApplicationContext right = copies.start(store, List.of(Shop.class), PAGE);
+        CompletableFuture<String> first = new CompletableFuture<>();
+        export(left, first);
+        export(left, end);
+        export(right, end);
+        CompletableFuture<String> fourth = right.getBean(Exports.class).exportReactively("acme").toFuture();
+
+        CopiesOnAStore.eventually(() -> {
+            assertThat(right.getBean(CoordinationEndpoint.class).report("exports", null).permits())
+                    .containsExactly(new CoordinationReport.PermitsRow("exports", "acme", 3, 1, 1));
+            assertThat(page(left).path("permits").toString())
+                    .isEqualTo("[{\"name\":\"exports\",\"key\":\"acme\",\"permits\":3,\"held\":3,\"waiting\":1}]");
+            assertThat(List.of("permits", "active", "waiting")).map(meter -> gauge(right, meter)).containsExactly(3.0, 1.0, 1.0);
+        });
+        assertThat(fourth).isNotDone();
+        first.complete("done");
+        assertThat(fourth).succeedsWithin(Duration.ofSeconds(20)).isEqualTo("acme");
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void copiesThatDisagreeAreReportedUntilOneHasLeft(CapturedOutput output) {
+        ApplicationContext left = copies.start("H2", List.of(Shop.class), PAGE, "--coordination.node-id=left");
+        ConfigurableApplicationContext right = copies.start(
+                "H2", List.of(Shop.class), PAGE, "--coordination.node-id=right", "--coordination.locks.names.exports.permits=5");
+
+        CopiesOnAStore.eventually(() -> {
+            assertThat(output)
+                    .contains("permits of the lock \"exports\": this one has 3, and right has 5")
+                    .contains("this one has 5, and left has 3");
+            assertThat(page(left).path("problems").toString()).contains("exports has 3 permits on left, but 5 on right");
+        });
+        right.close();
+        CopiesOnAStore.eventually(() -> assertThat(left.getBean(PermitLimits.class).disagreements()).isEmpty());
+    }
+
+    @Test
+    void numbersFromCodeAreComparedUnlessTheyVary() throws InterruptedException {
+        ApplicationContext left = copies.start("H2", List.of(Shop.class), "--coordination.node-id=left");
+        ApplicationContext right = copies.start("H2", List.of(Shop.class), "--coordination.node-id=right");
+        PermitLimits limits = left.getBean(PermitLimits.class);
+
+        importWith(left, 2);
+        importWith(right, 4);
+        CopiesOnAStore.eventually(() -> assertThat(limits.disagreements())
+                .containsExactly(new PermitLimits.Disagreement("imports", 2, "right", 4)));
+
+        importWith(right, 6);
+        CopiesOnAStore.eventually(() -> assertThat(limits.disagreements()).isEmpty());
+    }
+
+    @Test
+    void operationsShareThePermitsOfTheirLockAndReenterThem() {
+        Exports exports = copies.start("H2", List.of(Shop.class), "--coordination.operations.concurrency=4")
+                .getBean(Exports.class);
+        CyclicBarrier allInside = new CyclicBarrier(3);
+
+        List<CompletableFuture<Resource>> calls = Stream.generate(() -> CompletableFuture.supplyAsync(
+                        () -> exports.exportAtomically("acme", allInside), task -> new Thread(task).start()))
+                .limit(3)
+                .toList();
+
+        assertThat(calls).map(CompletableFuture::join).doesNotHaveDuplicates();
+    }
+
+    private static void export(ApplicationContext copy, CompletableFuture<String> work) {
+        assertThat(copy.getBean(Exports.class).export("acme", work)).isNotDone();
+    }
+
+    private static void importWith(ApplicationContext copy, int permits) throws InterruptedException {
+        copy.getBean(DistributedLockManager.class)
+                .run(Resource.named("imports"), LockOptions.defaults().withPermits(permits), lease -> {});
+    }
+
+    private static JsonNode page(ApplicationContext copy) {
+        return JsonMapper.shared().valueToTree(copy.getBean(CoordinationPageEndpoint.class).overview(null));
+    }
+
+    private static double gauge(ApplicationContext copy, String meter) {
+        return copy.getBean(MeterRegistry.class).get("coordination.lock." + meter).tag("name", "exports").gauge().value();
+    }
+
+    static class Exports {
+
+        private final DistributedLockManager locks;
+
+        Exports(DistributedLockManager locks) {
+            this.locks = locks;
+        }
+
+        @WithLock(name = "exports", key = "#p0", permits = 3)
+        public CompletableFuture<String> export(String tenant, CompletableFuture<String> work) {
+            return work;
+        }
+
+        @WithLock(name = "exports", key = "#p0", permits = 3)
+        public Mono<String> exportReactively(String tenant) {
+            return Mono.just(tenant);
+        }
+
+        @AtomicOperation(name = "export", timeout = "60s")
+        @WithLock(name = "exports", key = "#p0", permits = 3)
+        public Resource exportAtomically(String tenant, CyclicBarrier allInside) {
+            Resource lock = Resource.of("exports", tenant);
+            try {
+                allInside.await();
+                return locks.call(lock, LockOptions.defaults().withPermits(3), Lease::resource);
+            } catch (InterruptedException | BrokenBarrierException failed) {
+                throw new IllegalStateException(failed);
+            }
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    @Import({Exports.class, SimpleMeterRegistry.class})
+    static class Shop {}
+}

@@ -1,0 +1,111 @@
+package io.coordination.process;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.awaitility.Awaitility;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import static org.assertj.core.api.Assertions.assertThat;
+/** Processes of one application that write to PostgreSQL, and the means to pause and kill them. */
+final class Applications implements AutoCloseable {
+
+    final JdbcTemplate jdbc;
+
+    private final Path logs;
+    private final Journal database;
+    private final Map<String, Process> processes = new HashMap<>();
+
+    /** Starts the database, with the tables of the starter and a table of events. */
+    Applications(String name) throws IOException {
+        logs = Files.createDirectories(Path.of("target", "processes", name));
+        database = Store.POSTGRESQL.journal(logs.resolve("postgres.log"));
+        jdbc = new JdbcTemplate(new DriverManagerDataSource(database.url()));
+        Product.today(List.of()).createTables(database.url());
+        jdbc.execute("create table event (name text)");
+    }
+
+    void start(Class<?> application, String... nodes) throws IOException {
+        for (String node : nodes) {
+            List<String> arguments = List.of(
+                    "--coordination.node-id=" + node,
+                    "--coordination.store=jdbc",
+                    "--coordination.peers.enabled=false",
+                    "--coordination.locks.lease=" + Cluster.LEASE,
+                    "--spring.datasource.hikari.maximum-pool-size=5",
+                    "--spring.datasource.url=" + database.url());
+            processes.put(node, Jvm.start(application, arguments, logs.resolve(node + ".log")));
+        }
+    }
+
+    void kill(String node) throws InterruptedException {
+        processes.get(node).destroyForcibly().waitFor();
+    }
+
+    void killAll() {
+        processes.values().forEach(process -> process.destroyForcibly().onExit().join());
+    }
+
+    void signal(String node, String signal) throws IOException, InterruptedException {
+        String command = "kill -" + signal + " " + processes.get(node).pid();
+        assertThat(new ProcessBuilder("sh", "-c", command).start().waitFor()).isZero();
+    }
+
+    /**
+     * Lets a process take its lock and report {@code holds}, pauses it until another process has replaced it, and lets it try its transaction. The guard
+     * must refuse that.
+     *
+     * @param writesOfOthers counts the writes that show a later holder
+     */
+    void assertReplacedHolderIsRefused(String node, String writesOfOthers) throws IOException, InterruptedException {
+        sendLine(node);
+        await("it holds its lock", () -> events().contains("holds"));
+        signal(node, "STOP");
+        long before = number(writesOfOthers);
+        await("another process writes under that lock", () -> number(writesOfOthers) > before);
+        signal(node, "CONT");
+        sendLine(node);
+        await("it has tried its transaction", () -> events().size() == 2);
+
+        assertThat(events()).containsExactlyInAnyOrder("holds", "refused");
+    }
+
+    /** Waits until each of these nodes has added so many rows to a table with the columns {@code id} and {@code node}. */
+    void awaitRows(String table, int rows, String... nodes) {
+        long last = number("select coalesce(max(id), 0) from " + table);
+        for (String node : nodes) {
+            await(node + " makes progress", () -> number("select count(*) from " + table + " where id > ? and node = ?", last, node) >= rows);
+        }
+    }
+
+    long number(String query, Object... arguments) {
+        return Objects.requireNonNull(jdbc.queryForObject(query, Long.class, arguments));
+    }
+
+    @Override
+    public void close() {
+        killAll();
+        database.close();
+    }
+
+    private void sendLine(String node) throws IOException {
+        OutputStream input = processes.get(node).getOutputStream();
+        input.write('\n');
+        input.flush();
+    }
+
+    private List<String> events() {
+        return jdbc.queryForList("select name from event", String.class);
+    }
+
+    private static void await(String event, Callable<Boolean> condition) {
+        Awaitility.await(event).atMost(Duration.ofSeconds(90)).until(condition);
+    }
+}
