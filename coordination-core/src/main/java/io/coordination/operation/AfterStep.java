@@ -190,6 +190,19 @@ final class AfterStep implements Effects {
     }
 
     @Override
+    public void shortOfSlots() {
+        TurnRules rules = targets.lifecycle.turns.book.rules;
+        log.warn(
+                "An operation has waited {} s or more only for a slot: the executor \"{}\" runs {} at a time, even if their keys"
+                        + " differ. If operations may run side by side, raise coordination.operations.concurrency, or"
+                        + " OperationExecutorBuilder.concurrency for an executor of your own. One slot of several is reserved for"
+                        + " critical operations. This is logged once.",
+                SlotShortage.THRESHOLD.toSeconds(),
+                rules.executor(),
+                rules.slotsForAll());
+    }
+
+    @Override
     public void wakeAt(long nanos) {
         targets.alarm.ringNoLaterThan(nanos);
     }

@@ -28,5 +28,8 @@ interface Effects {
     /** Nothing has moved for a while although operations are queued. */
     void stalled(Duration since, Moment now);
 
+    /** An operation has waited long only for a slot. At most once. */
+    void shortOfSlots();
+
     void wakeAt(long nanos);
 }

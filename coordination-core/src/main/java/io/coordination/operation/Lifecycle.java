@@ -19,6 +19,7 @@ final class Lifecycle {
 
     final Turns turns;
     private final Stall stall;
+    private final SlotShortage shortage = new SlotShortage();
     private final Set<Turn> begun = new LinkedHashSet<>();
 
     Lifecycle(Turns turns, Duration stallThreshold) {
@@ -67,6 +68,9 @@ final class Lifecycle {
         }
         for (Turn next = turns.grantNext(); next != null; next = turns.grantNext()) {
             begin(next, Alarm.NEVER, now, out);
+        }
+        if (shortage.isNoticed(turns.book.queue.first(), now.nanos())) {
+            out.shortOfSlots();
         }
         stall.queued(turns.book.queued, now.nanos());
         if (turns.book.unbegunCount() > 0) {

@@ -398,6 +398,9 @@ final class TurnWalk implements Effects {
     public void stalled(Duration since, Moment moment) {}
 
     @Override
+    public void shortOfSlots() {}
+
+    @Override
     public void wakeAt(long nanos) {}
 
     // ---------------------------------------------------------------- turns

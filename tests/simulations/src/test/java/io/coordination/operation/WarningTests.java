@@ -8,7 +8,10 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.StackTraceElementProxy;
 import ch.qos.logback.core.read.ListAppender;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,8 +48,54 @@ class WarningTests {
     }
 
     private ILoggingEvent onlyWarning() {
-        assertThat(logged.list).hasSize(1);
-        return logged.list.get(0);
+        assertThat(otherWarnings()).hasSize(1);
+        return otherWarnings().get(0);
+    }
+
+    private List<ILoggingEvent> otherWarnings() {
+        return logged.list.stream()
+                .filter(warning -> !warningsOfSlots().contains(warning.getFormattedMessage()))
+                .toList();
+    }
+
+    private List<String> warningsOfSlots() {
+        return logged.list.stream()
+                .map(ILoggingEvent::getFormattedMessage)
+                .filter(text -> text.contains("coordination.operations.concurrency"))
+                .toList();
+    }
+
+    /** Queues an operation behind one with the key "anna", and lets it wait. */
+    private void waitBehindAnna(String key, Duration time) throws Exception {
+        CountDownLatch leave = new CountDownLatch(1);
+        ops.submitAndEnter(Operation.of("first", context -> {
+                    ops.enter();
+                    leave.await();
+                    return "done";
+                })
+                .withKey("anna")
+                .withTimeout(null));
+        OperationHandle<Boolean> second = ops.executor.submit(ops.logs("second").withKey(key));
+        ops.time.advance(time);
+        leave.countDown();
+        OperationsUnderTest.report(second);
+    }
+
+    @Test
+    void longWaitsForASlotAreReportedOnce() throws Exception {
+        waitBehindAnna("bob", SECOND);
+        waitBehindAnna("carl", SECOND);
+
+        assertThat(warningsOfSlots()).singleElement().asString().contains("runs 1 at a time");
+    }
+
+    @Test
+    void shortWaitsForASlotAndLongOnesForAKeyAreNotReported() throws Exception {
+        waitBehindAnna("bob", SECOND.dividedBy(2));
+        waitBehindAnna("carl", SECOND.dividedBy(2));
+        waitBehindAnna("anna", SECOND.multipliedBy(10));
+
+        assertThat(warningsOfSlots()).isEmpty();
     }
 
     private static boolean isInside(ILoggingEvent warning, String method) {
@@ -116,7 +165,7 @@ class WarningTests {
         ops.time.advance(SECOND.multipliedBy(9));
         ops.letGo();
         assertThat(outer.await()).isEqualTo("late");
-        assertThat(logged.list).isEmpty();
+        assertThat(otherWarnings()).isEmpty();
     }
 
     @Test
