@@ -6,18 +6,13 @@ import io.coordination.causal.MessageObserver.MemberLeft;
 import io.coordination.causal.MessageObserver.MessagesSkipped;
 import io.coordination.channel.MemberChange;
 import io.coordination.connection.ConnectionStatus;
-import io.coordination.election.Leader;
-import io.coordination.election.Leadership;
-import io.coordination.election.LeadershipListener;
+import io.coordination.election.GroupStatus;
 import io.coordination.lock.LeaseLoss;
 import io.coordination.lock.LockObserver;
 import io.coordination.operation.OperationObserver;
 import io.coordination.operation.OperationStatus;
 import io.coordination.operation.RollbackReport;
 import io.coordination.runtime.EffectQueue;
-import io.coordination.spring.event.LeaderChanged;
-import io.coordination.spring.event.LeadershipGranted;
-import io.coordination.spring.event.LeadershipRevoked;
 import io.coordination.spring.event.OperationsStalled;
 import io.coordination.spring.event.RollbackFailed;
 import io.coordination.spring.event.StateChanged;
@@ -30,7 +25,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -119,33 +113,8 @@ final class ApplicationEvents implements LockObserver, OperationObserver, Messag
         AvailabilityChangeEvent.publish(publisher, this, state);
     }
 
-    /**
-     * Publishes who leads a group, on the thread of the coordinator: it gives leadership up when the listeners of {@link LeadershipRevoked} have returned. Each
-     * group has a listener of its own, as the coordinator calls each listener for one group after another.
-     */
-    LeadershipListener leadershipOf(String group) {
-        return new LeadershipListener() {
-            @Override
-            public void elected(Leadership leadership) {
-                if (leadership.group().equals(group)) {
-                    publisher.publishEvent(new LeadershipGranted(leadership));
-                }
-            }
-
-            @Override
-            public void revoked(Leadership leadership) {
-                if (leadership.group().equals(group)) {
-                    publisher.publishEvent(new LeadershipRevoked(leadership));
-                }
-            }
-
-            @Override
-            public void changed(String of, @Nullable Leader leader) {
-                if (of.equals(group)) {
-                    publisher.publishEvent(new LeaderChanged(group, leader));
-                }
-            }
-        };
+    LeadershipEvents leadershipOf(GroupStatus group) {
+        return new LeadershipEvents(group.group(), group.settings().stopWithin(), publisher);
     }
 
     private void publish(Object event) {

@@ -67,7 +67,9 @@ public final class CoordinationElectionAutoConfiguration {
         return new CoordinationLifecycle(Phases.ELECTION, context)
                 // Listeners are registered before the first election
                 .onFirstStart(() -> {
-                    coordinator.groups().forEach(group -> coordinator.watch(events.leadershipOf(group.group())));
+                    coordinator
+                            .groups()
+                            .forEach(group -> events.leadershipOf(group).watch(coordinator));
                     listeners.orderedStream().forEach(coordinator::watch);
                 })
                 .onEveryStart(coordinator::start)

@@ -31,6 +31,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.SmartLifecycle;
@@ -183,6 +184,33 @@ class CoordinationElectionAutoConfigurationTests {
                     await().until(() -> heard.contains("revoked reports"));
                     end.countDown();
                 });
+    }
+
+    @Test
+    void theEndOfATermOvertakesASlowListenerAtShutdownAndIsHeardLast() {
+        CountDownLatch inside = new CountDownLatch(1);
+        CountDownLatch revoked = new CountDownLatch(1);
+        List<String> heard = new CopyOnWriteArrayList<>();
+        context.withPropertyValues("coordination.election.groups.expiry.stop-within=20s")
+                .withInitializer(app -> {
+                    app.addApplicationListener(ApplicationListener.forPayload(event -> {
+                        if (event instanceof LeadershipGranted) {
+                            inside.countDown();
+                            awaitEnd(revoked);
+                        }
+                    }));
+                    app.addApplicationListener(ApplicationListener.forPayload(event -> {
+                        if (event instanceof LeadershipGranted) {
+                            heard.add("granted");
+                        } else if (event instanceof LeadershipRevoked) {
+                            heard.add("revoked");
+                            revoked.countDown();
+                        }
+                    }));
+                })
+                .run(started -> inside.await());
+
+        assertThat(heard).containsExactly("revoked", "granted", "revoked");
     }
 
     private static void awaitEnd(CountDownLatch end) {
