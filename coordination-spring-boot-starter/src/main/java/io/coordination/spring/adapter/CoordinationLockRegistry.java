@@ -2,15 +2,18 @@ package io.coordination.spring.adapter;
 
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseLoss;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
+import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ConcurrentModificationException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -27,11 +30,19 @@ public class CoordinationLockRegistry
         implements ExpirableLockRegistry<DistributedLock>, RenewableLockRegistry<DistributedLock> {
     private record Owner(Resource resource, Thread thread) {}
 
-    private record Held(Lease lease, int entries) {}
+    /**
+     * @param isRefused whether the thread was told of a loss when it entered again. It may still unlock, but need not: {@code
+     *     LockRegistryLeaderInitiator} does not.
+     */
+    private record Held(Lease lease, int entries, boolean isRefused) {}
 
     private final Supplier<DistributedLockManager> locks;
     private final String name;
     private final Map<Owner, Held> held = new ConcurrentHashMap<>();
+
+    /** The locks that callers still refer to. Guarded by itself. */
+    private final Map<DistributedLock, WeakReference<DistributedLock>> obtained = new WeakHashMap<>();
+
     private volatile boolean renewsItself;
 
     /** @param name of the locks in settings and meters; registries with the same one share their locks */
@@ -44,15 +55,34 @@ public class CoordinationLockRegistry
         this.name = Resource.named(name).name();
     }
 
-    /** @param key a text, a UUID, a number or an enum constant */
+    /**
+     * Returns the same object for the same key.
+     *
+     * @param key a text, a UUID, a number or an enum constant
+     */
     @Override
     public DistributedLock obtain(Object key) {
+        DistributedLock lock = newLock(key);
+        synchronized (obtained) {
+            WeakReference<DistributedLock> known = obtained.get(lock);
+            DistributedLock same = known == null ? null : known.get();
+            if (same != null) {
+                return same;
+            }
+            obtained.put(lock, new WeakReference<>(lock));
+            return lock;
+        }
+    }
+
+    /** Locks of the same key are equal. */
+    DistributedLock newLock(Object key) {
         return new LeasedLock(this, resource(key));
     }
 
     /** {@return the lease with which the calling thread holds a key} It has the fencing token. */
     public Optional<Lease> lease(Object key) {
         return Optional.ofNullable(held.get(new Owner(resource(key), Thread.currentThread())))
+                .filter(found -> !found.isRefused)
                 .map(Held::lease);
     }
 
@@ -72,7 +102,7 @@ public class CoordinationLockRegistry
         renewsItself = true;
     }
 
-    /** Has nothing to do: only held locks take memory. */
+    /** Has nothing to do: only locks that are held or referred to take memory. */
     @Override
     public void expireUnusedOlderThan(long age) {}
 
@@ -103,33 +133,40 @@ public class CoordinationLockRegistry
         return time.isNegative() ? Duration.ZERO : time.compareTo(LockOptions.LONGEST) > 0 ? LockOptions.LONGEST : time;
     }
 
-    /** A thread that enters a lock whose lease was lost is refused, and holds it no more. */
+    /** After the time to live, a thread that enters again takes the lock anew. After any other loss it is refused. */
     private boolean enter(Resource resource, Duration wait, @Nullable Duration ttl) throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
         Owner owner = new Owner(resource, Thread.currentThread());
         Held before = held.get(owner);
-        if (before == null) {
-            Optional<Lease> lease = locks.get()
-                    .tryAcquire(
-                            resource,
-                            locks.get()
-                                    .optionsFor(resource)
-                                    .withWaitAtMost(bounded(wait))
-                                    .withMaximumHold(maximumHold(resource, ttl))
-                                    .withRenew(true));
-            lease.ifPresent(taken -> held.put(owner, new Held(taken, 1)));
-            return lease.isPresent();
+        if (before == null || before.isRefused) {
+            return acquire(owner, wait, ttl, 1);
         }
         try {
             before.lease.holdFor(Duration.ZERO, maximumHold(resource, ttl));
         } catch (LeaseLostException lost) {
-            held.remove(owner);
-            return false;
+            boolean isTakenAnew = lost.loss().reason() == LeaseLoss.Reason.MAXIMUM_HOLD
+                    && acquire(owner, wait, ttl, before.entries + 1);
+            if (!isTakenAnew) {
+                held.put(owner, new Held(before.lease, before.entries, true));
+            }
+            return isTakenAnew;
         }
-        held.put(owner, new Held(before.lease, before.entries + 1));
+        held.put(owner, new Held(before.lease, before.entries + 1, false));
         return true;
+    }
+
+    private boolean acquire(Owner owner, Duration wait, @Nullable Duration ttl, int entries)
+            throws InterruptedException {
+        LockOptions options = locks.get()
+                .optionsFor(owner.resource)
+                .withWaitAtMost(bounded(wait))
+                .withMaximumHold(maximumHold(owner.resource, ttl))
+                .withRenew(true);
+        Optional<Lease> lease = locks.get().tryAcquire(owner.resource, options);
+        lease.ifPresent(taken -> held.put(owner, new Held(taken, entries, false)));
+        return lease.isPresent();
     }
 
     private void renew(Resource resource, @Nullable Duration ttl) {
@@ -145,7 +182,7 @@ public class CoordinationLockRegistry
         Owner owner = new Owner(resource, Thread.currentThread());
         Held before = heldBy(owner);
         if (before.entries > 1) {
-            held.put(owner, new Held(before.lease, before.entries - 1));
+            held.put(owner, new Held(before.lease, before.entries - 1, before.isRefused));
             return;
         }
         held.remove(owner);
@@ -162,7 +199,7 @@ public class CoordinationLockRegistry
         Held found = held.get(owner);
         if (found == null) {
             throw new IllegalMonitorStateException(
-                    "This thread does not hold the lock " + owner.resource + ". Use the thread that has locked it.");
+                    "This thread does not own the lock " + owner.resource + ". Use the thread that has locked it.");
         }
         return found;
     }

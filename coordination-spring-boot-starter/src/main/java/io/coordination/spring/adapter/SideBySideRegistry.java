@@ -33,8 +33,8 @@ final class SideBySideRegistry extends CoordinationLockRegistry {
     }
 
     @Override
-    public DistributedLock obtain(Object key) {
-        return new Both(super.obtain(key), former.obtain(key));
+    DistributedLock newLock(Object key) {
+        return new Both(super.newLock(key), former.obtain(key));
     }
 
     @Override
@@ -88,6 +88,12 @@ final class SideBySideRegistry extends CoordinationLockRegistry {
                     lease.unlock();
                 }
             }
+        }
+
+        /** The hash code of a lock of Redis changes when it is locked. */
+        @Override
+        public int hashCode() {
+            return lease.hashCode();
         }
 
         @Override

@@ -8,9 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.jdbc.CopiesOnAStore;
 import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.FencingToken;
 import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.Resource;
 import io.coordination.test.VirtualTime;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ConcurrentModificationException;
 import java.util.List;
@@ -54,8 +56,9 @@ class SpringIntegrationTests {
     final CopiesOnAStore copies = new CopiesOnAStore();
 
     private final VirtualTime time = new VirtualTime();
-    private final CoordinationLockRegistry registry = new CoordinationLockRegistry(
-            new LockManagerBuilder().timeSource(time).scheduler(time).build(), "orders");
+    private final DistributedLockManager locks =
+            new LockManagerBuilder().timeSource(time).scheduler(time).build();
+    private final CoordinationLockRegistry registry = new CoordinationLockRegistry(locks, "orders");
     private final DistributedLock lock = registry.obtain("7");
 
     /** An application that was written for Spring Integration. */
@@ -179,6 +182,7 @@ class SpringIntegrationTests {
     void sideBySideAnInstanceExcludesTheReleaseBeforeAndTheOneAfter() throws InterruptedException {
         LockRegistry<?> both = start("POSTGRESQL", Before.class, "--coordination.side-by-side=true")
                 .getBean(LockRegistry.class);
+        assertThat(both.obtain("7")).isSameAs(both.obtain("7"));
         for (Class<?> release : List.of(Before.class, After.class)) {
             LockRegistry<?> other = start("POSTGRESQL", release).getBean(LockRegistry.class);
             assertThat((boolean) both.executeLocked("7", () -> {
@@ -241,6 +245,60 @@ class SpringIntegrationTests {
         assertThat(isFree(lock)).isTrue();
         assertThatIllegalStateException().isThrownBy(() -> registry.renewLock("7"));
         assertThatThrownBy(lock::unlock).isInstanceOf(ConcurrentModificationException.class);
+    }
+
+    @Test
+    void aKeyHasOneLockObjectForAsLongAsItIsReferredTo() {
+        WeakReference<Lock> forgotten = new WeakReference<>(registry.obtain("8"));
+
+        eventually(() -> {
+            System.gc();
+            assertThat(forgotten.get()).isNull();
+        });
+
+        assertThat(registry.obtain("7")).isSameAs(lock).isNotSameAs(registry.obtain("8"));
+    }
+
+    @Test
+    void enteringAfterTheTimeToLiveTakesAFreeLockAnew() {
+        lock.lock(Duration.ofSeconds(10));
+        FencingToken first = registry.lease("7").orElseThrow().token();
+        time.advance(Duration.ofSeconds(11));
+
+        assertThat(lock.tryLock()).isTrue();
+
+        assertThat(registry.lease("7").orElseThrow().token()).isGreaterThan(first);
+        lock.unlock();
+        assertThat(isFree(lock)).isFalse();
+        lock.unlock();
+        assertThat(isFree(lock)).isTrue();
+    }
+
+    @Test
+    void enteringAfterTheTimeToLiveFailsIfAnotherThreadHasTheLock() {
+        lock.lock(Duration.ofSeconds(10));
+        time.advance(Duration.ofSeconds(11));
+        CompletableFuture.runAsync(lock::lock).join();
+
+        assertThat(lock.tryLock()).isFalse();
+
+        assertThat(registry.lease("7")).isEmpty();
+        assertThatThrownBy(lock::unlock).isInstanceOf(ConcurrentModificationException.class);
+        assertThatThrownBy(lock::unlock)
+                .isInstanceOf(IllegalMonitorStateException.class)
+                .hasMessageContaining("does not own");
+    }
+
+    @Test
+    void aThreadThatWasRefusedNeedNotUnlockBeforeItLocksAgain() {
+        lock.lock();
+        assertThat(locks.revoke(Resource.of("orders", "7"))).isPresent();
+        assertThat(lock.tryLock()).isFalse();
+
+        assertThat(lock.tryLock()).isTrue();
+        lock.unlock();
+
+        assertThat(isFree(lock)).isTrue();
     }
 
     @Test
