@@ -32,6 +32,7 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
     private final boolean isImplicit;
     private final RedisDriver calls;
     private final RedisDriver renewals;
+    private final FactoryRestart restart;
 
     /** Takes the settings of the application's factory. */
     public DedicatedRedisConnections(RedisConnectionFactory application) {
@@ -43,8 +44,17 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
         this.isImplicit = isImplicit;
         this.factory = copy == null ? application : copy;
         this.ownFactory = (DisposableBean) copy;
+        this.restart = new FactoryRestart(factory);
         this.calls = newDriver();
         this.renewals = newDriver();
+    }
+
+    /**
+     * Call this when the application begins to close. Spring then stops the application's factory, and later waits for jobs that may hold leases. So
+     * from now on, a call that finds the factory stopped starts it again, until {@link #close}.
+     */
+    public void keepAvailable() {
+        restart.allow();
     }
 
     /** For stores that may be given any factory. Connections that are opened for a plain one end with it. */
@@ -70,7 +80,7 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
     /** The caller closes it. */
     RedisDriver newDriver() {
         return HAS_LETTUCE && factory instanceof LettuceConnectionFactory lettuce && connectsAsUsual(lettuce)
-                ? new LettuceDriver(lettuce)
+                ? new LettuceDriver(lettuce, restart)
                 : new TemplateDriver(this);
     }
 
@@ -85,6 +95,7 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
     public void close() {
         calls.close();
         renewals.close();
+        restart.close();
         if (ownFactory != null) {
             try {
                 ownFactory.destroy();
@@ -96,6 +107,7 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
 
     @Override
     public RedisConnection getConnection() {
+        restart.startIfStopped();
         return factory.getConnection();
     }
 

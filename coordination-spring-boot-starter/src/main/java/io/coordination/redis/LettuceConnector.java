@@ -37,6 +37,7 @@ final class LettuceConnector {
     }
 
     private final LettuceConnectionFactory factory;
+    private final FactoryRestart restart;
 
     /** Lettuce waits for a server that stands still as long as for a command, a minute by default. */
     private final Executor connecting = Workers.onDemand("coordination-redis-connect");
@@ -44,7 +45,8 @@ final class LettuceConnector {
     private final Executor afterASecond = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, connecting);
     private final AtomicBoolean isRefreshing = new AtomicBoolean();
 
-    LettuceConnector(LettuceConnectionFactory factory) {
+    LettuceConnector(LettuceConnectionFactory factory, FactoryRestart restart) {
+        this.restart = restart;
         this.factory = factory;
     }
 
@@ -77,6 +79,7 @@ final class LettuceConnector {
     }
 
     private Open open() {
+        restart.startIfStopped();
         AbstractRedisClient client = factory.getRequiredNativeClient();
         if (client instanceof RedisClusterClient cluster) {
             StatefulRedisClusterConnection<byte[], byte[]> connection = cluster.connect(ByteArrayCodec.INSTANCE);

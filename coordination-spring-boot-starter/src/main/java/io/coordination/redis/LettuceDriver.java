@@ -45,9 +45,9 @@ final class LettuceDriver implements RedisDriver {
 
     private final ReentrantLock opening = new ReentrantLock();
 
-    LettuceDriver(LettuceConnectionFactory factory) {
+    LettuceDriver(LettuceConnectionFactory factory, FactoryRestart restart) {
         this.factory = factory;
-        this.connector = new LettuceConnector(factory);
+        this.connector = new LettuceConnector(factory, restart);
     }
 
     @Override
