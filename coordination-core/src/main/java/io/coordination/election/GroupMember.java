@@ -100,7 +100,7 @@ final class GroupMember implements ElectionOutlet {
             if (isLate && !stopping.isIdle()) {
                 Leader late = new Leader(participant.self(), stopping.term());
                 int bodies = stopping.bodies.size();
-                int open = stopping.listeners;
+                int open = stopping.listeners.size();
                 tell(observer -> observer.notStopped(group, late, bodies, open));
             }
             if (isLate || stopping.isIdle() && !election.ballot.isOpen()) {
@@ -179,9 +179,11 @@ final class GroupMember implements ElectionOutlet {
             ending.isOver = true;
             ending.bodies.forEach(body -> stepper.afterwards(body::interrupt));
             List<Listeners.Registration> told = List.copyOf(listeners.all());
-            ending.listeners += told.size();
-            Runnable returned = () -> stepper.act(now -> ending.listeners--);
-            told.forEach(each -> stepper.afterwards(() -> each.tell(one -> one.revoked(ending), returned)));
+            ending.listeners.addAll(told);
+            for (Listeners.Registration each : told) {
+                Runnable returned = () -> stepper.act(now -> ending.listeners.remove(each));
+                stepper.afterwards(() -> each.tell(one -> one.revoked(ending), returned));
+            }
         }
     }
 

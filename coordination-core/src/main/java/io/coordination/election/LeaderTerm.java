@@ -18,8 +18,8 @@ final class LeaderTerm implements Leadership {
     /** Calls that still run. Used in steps only, as {@link #listeners}. */
     final Set<RunningBody> bodies = new HashSet<>();
 
-    /** How many listeners have not returned since they were told that the term ends. */
-    int listeners;
+    /** Listeners that have not returned since they were told that the term ends. */
+    final Set<Listeners.Registration> listeners = new HashSet<>();
 
     final CompletableFuture<@Nullable Void> end = new CompletableFuture<>();
 
@@ -59,8 +59,10 @@ final class LeaderTerm implements Leadership {
         return lease;
     }
 
+    /** Work that has called {@link System#exit} counts as ended. */
     boolean isIdle() {
-        return bodies.isEmpty() && listeners == 0;
+        return bodies.stream().allMatch(RunningBody::isExiting)
+                && listeners.stream().allMatch(Listeners.Registration::isExiting);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.coordination.election;
 
 import io.coordination.runtime.EffectQueue;
+import io.coordination.runtime.RunningBody;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -56,8 +57,17 @@ final class Listeners implements ElectionObserver {
         private final EffectQueue news = new EffectQueue();
         private final AtomicInteger untold = new AtomicInteger();
 
+        /** The call of the listener that runs now; null if there is none. */
+        private volatile @Nullable RunningBody running;
+
         Registration(LeadershipListener listener) {
             this.listener = listener;
+        }
+
+        /** Whether the listener has called {@link System#exit}, and so never returns. */
+        boolean isExiting() {
+            RunningBody call = running;
+            return call != null && call.isExiting();
         }
 
         /** @param afterwards runs in any case, when the listener has returned or will not be told */
@@ -70,6 +80,7 @@ final class Listeners implements ElectionObserver {
             }
             news.add(() -> {
                 untold.decrementAndGet();
+                running = new RunningBody();
                 try {
                     what.accept(listener);
                 } catch (Throwable failure) {
@@ -78,6 +89,7 @@ final class Listeners implements ElectionObserver {
                             listener,
                             failure);
                 }
+                running = null;
                 afterwards.run();
             });
             execute(news::run);

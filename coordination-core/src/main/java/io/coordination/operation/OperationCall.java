@@ -285,6 +285,13 @@ final class OperationCall<T extends @Nullable Object> extends Turn
         return ofResult != null && ofResult.hasStages() || ofEnd != null && ofEnd.hasStages();
     }
 
+    /** Whether its body, its rollback or its transaction has called {@link System#exit}. Under the lock of the executor. */
+    boolean isExiting() {
+        RunningBody rollback = undoing;
+        RunningBody code = rollback == null ? inside : rollback;
+        return code != null && (thread != null || awaitsTransaction) && code.isExiting();
+    }
+
     /** Wakes the thread that waits for its turn. Under the lock of the executor. */
     void signalTurn() {
         if (granted != null) {

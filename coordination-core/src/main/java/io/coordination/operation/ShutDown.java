@@ -8,25 +8,32 @@ import org.jspecify.annotations.Nullable;
 /** Whether an executor ends its operations, and whether it takes more. Guarded by its lock. */
 final class ShutDown {
 
+    /** How often it looks for operations whose thread has called {@link System#exit}. */
+    private static final long CHECK_INTERVAL = Duration.ofSeconds(1).toNanos();
+
     private final Duration timeout;
     CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
     boolean isUnderWay;
     /** Takes no more operations, for good. */
     volatile boolean refuses;
     /** When operations that still run are cancelled. */
-    long due = Alarm.NEVER;
+    private long due = Alarm.NEVER;
 
     ShutDown(Duration timeout) {
         this.timeout = timeout;
     }
 
-    /** Begins it unless it has begun. Returns when operations that still run are cancelled. */
-    long begin(long now) {
+    /** Begins it unless it has begun. */
+    void begin(long now) {
         if (!isUnderWay) {
             isUnderWay = true;
             due = now + timeout.toNanos();
         }
-        return due;
+    }
+
+    /** When the next step is needed; {@link Alarm#NEVER} if it is not under way, or has cancelled all operations. */
+    long nextCheck(long now) {
+        return due == Alarm.NEVER ? due : Math.min(due, now + CHECK_INTERVAL);
     }
 
     /** Whether to cancel operations that still run; true only once. */

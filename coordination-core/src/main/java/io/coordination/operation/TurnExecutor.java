@@ -213,12 +213,24 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         if (!shutDown.isUnderWay) {
             log.debug("{} shuts down", name);
         }
-        after.wakeAt(shutDown.begin(now.nanos()));
+        shutDown.begin(now.nanos());
         if (!runsQueuedAtShutDown) {
             lifecycle.cancelQueued("the executor " + name + " shuts down", true, now, after);
         }
+        giveUpExiting(now, after);
+        after.wakeAt(shutDown.nextCheck(now.nanos()));
         steps.moved();
         return shutDown.ended;
+    }
+
+    /** Ends operations that will never return, without a rollback. */
+    private void giveUpExiting(Moment now, AfterStep after) {
+        for (Turn turn : lifecycle.begun()) {
+            if (((OperationCall<?>) turn).isExiting()) {
+                log.info("The thread of the operation {} has called System.exit. The operation is not undone.", turn);
+                lifecycle.giveUp(turn, now, after);
+            }
+        }
     }
 
     @Override
@@ -226,6 +238,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         steps.step((now, after) -> {
             shutDown.refuses = true;
             shutDown.begin(now.nanos());
+            giveUpExiting(now, after);
             lifecycle.cancelAll("the executor " + name + " is closed", now, after);
             steps.moved();
             return name;
@@ -265,10 +278,13 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
 
     private long tick(Moment now, AfterStep after) {
         lifecycle.expire(now);
+        if (shutDown.isUnderWay) {
+            giveUpExiting(now, after);
+        }
         if (shutDown.isDue(now.nanos())) {
             lifecycle.cancelAll("the time for shutting down " + name + " is up", now, after);
         }
-        long next = Math.min(lifecycle.tick(now, after), shutDown.due);
+        long next = Math.min(lifecycle.tick(now, after), shutDown.nextCheck(now.nanos()));
         for (Turn turn : lifecycle.begun()) {
             UnseenWaits waits = ((OperationCall<?>) turn).submitted;
             next = waits == null ? next : Math.min(next, waits.check(now.nanos()));

@@ -1,5 +1,6 @@
 package io.coordination.runtime;
 
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** The work of the calling thread, from the construction of this object until {@link #leave}. Only meanwhile can others interrupt it. */
@@ -62,6 +63,21 @@ public final class RunningBody {
             Thread.State state = thread.getState();
             return left || state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
         }
+    }
+
+    /** {@return whether the thread of this work is in {@link System#exit}, which never returns} From any thread. */
+    public boolean isExiting() {
+        return isExiting(thread);
+    }
+
+    /** {@return whether a thread is in {@link System#exit}, which never returns} */
+    public static boolean isExiting(Thread thread) {
+        // The first caller waits for the shutdown hooks, and later ones are blocked
+        Thread.State state = thread.getState();
+        return (state == Thread.State.WAITING || state == Thread.State.BLOCKED)
+                && Arrays.stream(thread.getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().equals("java.lang.Shutdown")
+                                && frame.getMethodName().equals("exit"));
     }
 
     /** Interrupts the work, unless it has ended. From any thread. */

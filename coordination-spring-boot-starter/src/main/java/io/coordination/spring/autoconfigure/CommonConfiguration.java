@@ -35,6 +35,11 @@ final class CommonConfiguration {
         return new ApplicationEvents(publisher, callbacks(environment));
     }
 
+    @Bean
+    ShutdownWaits coordinationShutdownWaits() {
+        return new ShutdownWaits();
+    }
+
     /** Empty unless the application enables them, and the JDK has them. */
     static Optional<Executor> virtualThreads(String prefix, Environment environment) {
         return Threading.VIRTUAL.isActive(environment)

@@ -126,8 +126,9 @@ public final class CoordinationAutoConfiguration {
     }
 
     @Bean
-    CoordinationLifecycle coordinationLockManagerLifecycle(DistributedLockManager locks, ApplicationContext context) {
-        return new CoordinationLifecycle(Phases.LOCKS, context).onClose(locks::whenIdle);
+    CoordinationLifecycle coordinationLockManagerLifecycle(
+            DistributedLockManager locks, ShutdownWaits waits, ApplicationContext context) {
+        return new CoordinationLifecycle(Phases.LOCKS, context).onClose(() -> waits.forLocks(locks));
     }
 
     @Bean

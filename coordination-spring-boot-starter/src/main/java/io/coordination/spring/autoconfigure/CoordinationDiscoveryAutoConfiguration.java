@@ -35,7 +35,7 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnProperty(name = "coordination.peers.enabled", matchIfMissing = true)
 public final class CoordinationDiscoveryAutoConfiguration {
 
-    /** The start and the end of the application wait no longer for the store. */
+    /** The start and a pause of the application wait no longer for the store. */
     private static final long PATIENCE_SECONDS = 3;
 
     @Bean
@@ -70,13 +70,14 @@ public final class CoordinationDiscoveryAutoConfiguration {
     }
 
     @Bean
-    CoordinationLifecycle coordinationDiscoveryLifecycle(Discovery discovery, ApplicationContext context) {
+    CoordinationLifecycle coordinationDiscoveryLifecycle(
+            Discovery discovery, ShutdownWaits waits, ApplicationContext context) {
         return Links.lifecycle(context, discovery.channel()::start)
                 .onEveryStart(() -> inTime(discovery.register()).join())
                 .onPause(() -> inTime(discovery.unregister()))
                 .onClose(() -> {
-                    inTime(discovery.unregister()).join();
-                    return inTime(discovery.leave());
+                    waits.forStore(discovery.unregister()).join();
+                    return waits.forStore(discovery.leave());
                 });
     }
 

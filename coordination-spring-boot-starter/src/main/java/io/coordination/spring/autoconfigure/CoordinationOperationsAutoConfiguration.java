@@ -73,13 +73,14 @@ public final class CoordinationOperationsAutoConfiguration {
     @Bean
     CoordinationLifecycle coordinationOperationExecutorLifecycle(
             List<AtomicOperationExecutor> executors,
+            ShutdownWaits waits,
             CoordinationProperties properties,
             Environment environment,
             ApplicationContext context) {
         warnOfShortPhase(properties.operations().shutdown().timeout(), environment);
         return new CoordinationLifecycle(Phases.OPERATIONS, context)
                 .onClose(() -> CompletableFuture.allOf(
-                        executors.stream().map(AtomicOperationExecutor::finish).toArray(CompletableFuture[]::new)));
+                        executors.stream().map(waits::forOperations).toArray(CompletableFuture[]::new)));
     }
 
     private static void warnOfShortPhase(Duration timeout, Environment environment) {

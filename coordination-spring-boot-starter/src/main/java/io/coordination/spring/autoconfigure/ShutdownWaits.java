@@ -1,0 +1,98 @@
+package io.coordination.spring.autoconfigure;
+
+import io.coordination.lock.Acquisition;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.LeaseState;
+import io.coordination.lock.LockStatus;
+import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.operation.OperationState;
+import io.coordination.runtime.RunningBody;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/** Decides how long the closing application waits: for work that can still end, and briefly for the store. */
+final class ShutdownWaits implements AutoCloseable {
+
+    /** For all calls together. Closing the store and silent links may take three more seconds. */
+    private static final long STORE_TIMEOUT_MILLIS = 1_500;
+
+    private static final long POLL_MILLIS = 100;
+
+    private final Executor later =
+            CompletableFuture.delayedExecutor(POLL_MILLIS, TimeUnit.MILLISECONDS, ShutdownWaits::startThread);
+    private final CompletableFuture<Boolean> storeTimeout = new CompletableFuture<>();
+    private volatile boolean isClosed;
+
+    /** On the closing thread. Does not wait for operations of that thread. */
+    CompletableFuture<?> forOperations(AtomicOperationExecutor executor) {
+        CompletableFuture<?> finished = executor.finish();
+        if (executor.current().isEmpty()) {
+            return finished;
+        }
+        String closing = RunningBody.threadName();
+        // Queued operations may need the turn of the closing thread
+        return until(() -> executor.operations().stream()
+                .filter(operation ->
+                        operation.state() != OperationState.WAITING && operation.state() != OperationState.QUEUED)
+                .allMatch(operation -> closing.equals(operation.thread())));
+    }
+
+    /** On the closing thread. Does not wait for minimum holds, which the store keeps when the manager closes. */
+    CompletableFuture<?> forLocks(DistributedLockManager locks) {
+        // Outside a frame, the closing thread may have passed its leases to other threads
+        Thread closing = locks.current().isPresent() ? Thread.currentThread() : null;
+        Predicate<Thread> isStuck = thread -> thread.equals(closing) || RunningBody.isExiting(thread);
+        CompletableFuture<?> released = locks.whenIdle();
+        return until(() -> locks.locks().stream().noneMatch(lock -> hasWork(lock, locks, isStuck)))
+                .thenCompose(ended ->
+                        forStore(locks.locks().isEmpty() ? released : CompletableFuture.completedFuture(true)));
+    }
+
+    private static boolean hasWork(LockStatus lock, DistributedLockManager locks, Predicate<Thread> isStuck) {
+        LockStatus.Held held = lock.held();
+        if (held == null || held.state() == LeaseState.RELEASED) {
+            return lock.waiting() > 0;
+        }
+        return locks.acquisitions(lock.resource(), 1).stream()
+                .map(Acquisition::thread)
+                .filter(Objects::nonNull)
+                .noneMatch(isStuck);
+    }
+
+    /** Completes with the call, or at a timeout that counts from the first of these calls. */
+    CompletableFuture<Object> forStore(CompletableFuture<?> call) {
+        return CompletableFuture.anyOf(
+                call, storeTimeout.completeOnTimeout(true, STORE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));
+    }
+
+    private CompletableFuture<Boolean> until(BooleanSupplier condition) {
+        CompletableFuture<Boolean> met = new CompletableFuture<>();
+        poll(condition, met);
+        return met;
+    }
+
+    private void poll(BooleanSupplier condition, CompletableFuture<Boolean> met) {
+        if (condition.getAsBoolean()) {
+            met.complete(true);
+        } else if (!isClosed) {
+            later.execute(() -> poll(condition, met));
+        }
+    }
+
+    /** A pooled thread would outlive the application. */
+    private static void startThread(Runnable task) {
+        Thread thread = new Thread(task, "coordination-shutdown");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Ends the polling for work that has outlasted the application. */
+    @Override
+    public void close() {
+        isClosed = true;
+    }
+}

@@ -1,0 +1,219 @@
+package io.coordination.spring.autoconfigure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
+
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LockNotAcquiredException;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.operation.Operation;
+import io.coordination.redis.RealRedis;
+import io.coordination.test.network.Wire;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
+import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+
+/** Applications on Redis that close. A shutdown that waits for a phase or a lease exceeds the timeout of its test. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class LocksAtShutdownTests {
+
+    private static final Resource EXPORT = Resource.named("export");
+    private static final LockOptions ONCE = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
+
+    private final int port = RealRedis.connections().getPort();
+    private final String application = "shop-" + UUID.randomUUID();
+    private final List<ConfigurableApplicationContext> started = new ArrayList<>();
+
+    @AfterEach
+    void closeAll() {
+        started.forEach(ConfigurableApplicationContext::close);
+    }
+
+    private ConfigurableApplicationContext start(RedisConnectionFactory redis, String... arguments) {
+        ConfigurableApplicationContext app = new SpringApplicationBuilder(Jobs.class)
+                .web(WebApplicationType.NONE)
+                .properties(
+                        "coordination.store=redis",
+                        "spring.application.name=" + application,
+                        "coordination.locks.lease=10m",
+                        "coordination.operations.shutdown.timeout=5m",
+                        "spring.lifecycle.timeout-per-shutdown-phase=10m")
+                .initializers((GenericApplicationContext context) ->
+                        context.registerBean(RedisConnectionFactory.class, () -> redis))
+                .run(arguments);
+        started.add(app);
+        return app;
+    }
+
+    private LettuceConnectionFactory lettuce() {
+        return new LettuceConnectionFactory("localhost", port);
+    }
+
+    private static DistributedLockManager locks(ConfigurableApplicationContext app) {
+        return app.getBean(DistributedLockManager.class);
+    }
+
+    @Test
+    void aReleaseThatTheStoreDoesNotConfirmIsNotAwaited() throws InterruptedException {
+        try (Wire wire = new Wire(0, port)) {
+            var app = start(new LettuceConnectionFactory("localhost", wire.port()));
+            Lease lease = locks(app).acquire(EXPORT);
+            wire.silence(true, true);
+            lease.close();
+
+            app.close();
+
+            assertThat(app.isActive()).isFalse();
+        }
+    }
+
+    @Test
+    void theStoreKeepsAMinimumHoldThatIsNotAwaited() throws InterruptedException {
+        var app = start(lettuce());
+        locks(app).run(EXPORT, ONCE.withLease(Duration.ofSeconds(4)).withMinimumHold(Duration.ofHours(1)), lease -> {});
+
+        app.close();
+
+        assertThat(locks(start(lettuce())).tryAcquire(EXPORT, ONCE.withWaitAtMost(Duration.ofSeconds(4))))
+                .isEmpty();
+    }
+
+    @Test
+    void anOperationThatClosesTheApplicationIsNotAwaitedAndKeepsItsLock() throws InterruptedException {
+        DistributedLockManager other = locks(start(lettuce()));
+        var app = start(lettuce());
+        AtomicBoolean isKept = new AtomicBoolean();
+        CountDownLatch checked = new CountDownLatch(1);
+
+        app.getBean(AtomicOperationExecutor.class)
+                .submit(Operation.of("export", body -> {
+                            app.close();
+                            // Closing has cancelled this operation
+                            Thread.interrupted();
+                            isKept.set(other.tryAcquire(EXPORT, ONCE).isEmpty());
+                            checked.countDown();
+                            return "closed";
+                        })
+                        .withTimeout(null)
+                        .withLock(EXPORT, ONCE.withLease(Duration.ofMinutes(10))));
+
+        checked.await();
+        assertThat(isKept).isTrue();
+    }
+
+    @Test
+    void aLeaseThatTheClosingThreadHasPassedOnIsAwaited() throws InterruptedException {
+        var app = start(lettuce());
+        SmartLifecycle phase = app.getBean("coordinationLockManagerLifecycle", SmartLifecycle.class);
+        Lease lease = locks(app).acquire(EXPORT);
+        CountDownLatch stopped = new CountDownLatch(1);
+
+        app.publishEvent(new ContextClosedEvent(app));
+        phase.stop(stopped::countDown);
+
+        assertThat(stopped.getCount()).isOne();
+        lease.close();
+        stopped.await();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Lettuce", "a subclass of Jedis"})
+    void aJobThatOutlastsAllPhasesKeepsItsLeaseAndReleasesIt(String client) throws Exception {
+        RedisConnectionFactory redis = client.equals("Lettuce")
+                ? lettuce()
+                : new JedisConnectionFactory(new RedisStandaloneConfiguration("localhost", port)) {};
+        var app = start(
+                redis,
+                "--spring.lifecycle.timeout-per-shutdown-phase=200ms",
+                "--spring.task.scheduling.shutdown.await-termination=true",
+                "--spring.task.scheduling.shutdown.await-termination-period=60s");
+        Lease lease = locks(app).acquire(EXPORT, ONCE.withLease(Duration.ofSeconds(5)));
+        CountDownLatch phasesAreOver = app.getBean(LastPhase.class).stopped;
+        Future<?> job = app.getBean(ThreadPoolTaskScheduler.class).submit(() -> {
+            try (lease) {
+                phasesAreOver.await();
+                Duration before = lease.remaining();
+                await().atMost(Duration.ofSeconds(10))
+                        .until(() -> lease.remaining().compareTo(before) > 0);
+                return lease.closeAndWait();
+            }
+        });
+
+        app.close();
+
+        job.get();
+        assertThat(((Lifecycle) redis).isRunning()).isFalse();
+        assertThat(locks(start(lettuce())).tryAcquire(EXPORT, ONCE).map(Lease::closeAndWait))
+                .isPresent();
+    }
+
+    @Test
+    void locksDoNotStartTheConnectionsOfAStoppedApplication() {
+        LettuceConnectionFactory redis = lettuce();
+        var app = start(redis);
+
+        app.stop();
+
+        assertThatExceptionOfType(LockNotAcquiredException.class)
+                .isThrownBy(() -> locks(app).acquire(EXPORT, ONCE));
+        assertThat(redis.isRunning()).isFalse();
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    @EnableScheduling
+    @Import(LastPhase.class)
+    static class Jobs {}
+
+    static final class LastPhase implements SmartLifecycle {
+
+        final CountDownLatch stopped = new CountDownLatch(1);
+
+        @Override
+        public void start() {}
+
+        @Override
+        public void stop() {
+            stopped.countDown();
+        }
+
+        @Override
+        public boolean isRunning() {
+            return true;
+        }
+
+        @Override
+        public int getPhase() {
+            return Integer.MIN_VALUE;
+        }
+    }
+}
