@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 /** Runs a {@link Broadcast}: takes its steps one at a time. An {@link EffectRunner} carries out their effects. */
 final class PeerSynchronizer implements CrossInstanceSynchronizer {
 
+    /** For messages that need no confirmation, such as the last report of a connection. */
+    private static final Duration BRIEF_FAREWELL = Duration.ofMillis(250);
+
     private final @Nullable Channel channel;
     private final Observers<MessageObserver> observers;
     private final Refusals refusals;
@@ -162,12 +165,14 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         if (isClosed.getAndSet(true)) {
             return;
         }
-        await(finish().toCompletableFuture());
+        await(finish().toCompletableFuture(), farewell);
         CompletableFuture<MessageId> delivered = stepper.take(now -> {
             publications.close().forEach(this::giveUp);
             return publications.lastDelivered();
         });
-        if (delivered != null && !await(delivered)) {
+        boolean isAwaited = stepper.take(now -> publications.awaitsDelivery());
+        Duration timeout = isAwaited || farewell.compareTo(BRIEF_FAREWELL) < 0 ? farewell : BRIEF_FAREWELL;
+        if (delivered != null && !await(delivered, timeout) && isAwaited) {
             observers.tell(MessageObserver::leftEarly);
         }
         stepper.act(now -> {
@@ -189,9 +194,9 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
                 () -> kept.confirmed.completeExceptionally(refusals.of(kept.topic, Reason.CLOSED, why, null)));
     }
 
-    private boolean await(CompletableFuture<?> end) {
+    private static boolean await(CompletableFuture<?> end, Duration timeout) {
         try {
-            Object unused = end.get(farewell.toNanos(), TimeUnit.NANOSECONDS);
+            Object unused = end.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
             return true;
         } catch (TimeoutException | ExecutionException late) {
             return false;

@@ -27,6 +27,10 @@ final class Publications {
     private final Deque<Publication> waiting = new ArrayDeque<>();
     private final Map<Guarantee, Deque<Publication>> unconfirmed = new EnumMap<>(Guarantee.class);
     private long confirmBy = Alarm.NEVER;
+
+    /** The number of the last own message that gave others time to confirm it. */
+    private long lastAwaited;
+
     private int kept;
     private long keptBytes;
     private boolean isClosed;
@@ -103,6 +107,9 @@ final class Publications {
         MessageId id = broadcast.publish(next.topic, next.payload, guarantee, now);
         next.isConfirmed = broadcast.processes.isTrue(guarantee, id.number());
         next.publishedAs(id);
+        if (!next.options.confirmWithin().isZero()) {
+            lastAwaited = id.number();
+        }
         if (!next.isConfirmed) {
             next.until = now + next.options.confirmWithin().toNanos();
             confirmBy = Math.min(confirmBy, next.until);
@@ -140,6 +147,11 @@ final class Publications {
             open.forEach(each -> confirmBy = Math.min(confirmBy, each.until));
         }
         return late;
+    }
+
+    /** Whether others lack an own message that gave them time to confirm it. */
+    boolean awaitsDelivery() {
+        return broadcast.processes.deliveredByAll(broadcast.processes.own) < lastAwaited;
     }
 
     /** Completes when all own messages were delivered to everybody; null if they were. */

@@ -8,7 +8,7 @@ import java.util.Objects;
  *
  * @param guarantee is true when publishing completes
  * @param waitAtMost how long the caller waits if others are behind; zero to be refused at once
- * @param confirmWithin how long others may take to confirm the guarantee; the message is still sent afterwards
+ * @param confirmWithin how long others may take to confirm the guarantee; the message is still sent afterwards. With zero, a closing instance waits only 250 ms for its delivery
  */
 public record PublishOptions(Guarantee guarantee, Duration waitAtMost, Duration confirmWithin) {
 

@@ -145,7 +145,7 @@ final class SubscriberQueues {
 
     /** On another thread: code that depends on it may wait for further steps. */
     private void completeIfFinished() {
-        if (isClosed && !finished.isDone() && byName.values().stream().allMatch(queue -> queue.workers == 0)) {
+        if (isClosed && !finished.isDone() && byName.values().stream().allMatch(SubscriberQueues::isIdle)) {
             stepper.afterwards(() -> {
                 try {
                     workers.execute(() -> finished.complete(null));
@@ -154,6 +154,14 @@ final class SubscriberQueues {
                 }
             });
         }
+    }
+
+    /** A handler that has called {@link System#exit} never returns. */
+    private static boolean isIdle(SubscriberQueue queue) {
+        return queue.workers
+                == queue.running.stream()
+                        .filter(batch -> batch.body.isExiting())
+                        .count();
     }
 
     void interruptAll() {

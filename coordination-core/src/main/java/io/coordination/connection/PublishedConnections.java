@@ -39,7 +39,8 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
 
     static final String TOPIC = "coordination.connections";
 
-    private static final PublishOptions AT_ONCE = PublishOptions.defaults().withWaitAtMost(Duration.ZERO);
+    private static final PublishOptions AT_ONCE =
+            PublishOptions.defaults().withWaitAtMost(Duration.ZERO).withConfirmWithin(Duration.ZERO);
     private static final long FAREWELL_MILLIS = 1_000;
 
     private final ProcessId self;

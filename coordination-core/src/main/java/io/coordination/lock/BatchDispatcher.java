@@ -119,11 +119,11 @@ final class BatchDispatcher {
         return locked(() -> new StoreCounts(queue.size(), requests, batches, timeouts, rejections));
     }
 
-    /** Takes no more calls. Waits until the earlier ones are answered, but no longer than for any answer. */
+    /** Takes no more calls. Waits until the earlier ones are answered, but for a second at most. */
     void close() {
         try {
             if (!locked(this::stop)) {
-                drained.get(limits.timeout().toNanos(), TimeUnit.NANOSECONDS);
+                drained.get(Math.min(limits.timeout().toNanos(), TimeUnit.SECONDS.toNanos(1)), TimeUnit.NANOSECONDS);
             }
         } catch (ExecutionException | TimeoutException late) {
             log.debug("The store has not answered all calls before it was closed", late);

@@ -191,7 +191,7 @@ public interface DistributedLockManager extends AutoCloseable {
     /** Refuses new acquisitions and sends the waiters away. Held leases are renewed; completes when the last one is released. */
     CompletableFuture<@Nullable Void> shutDown();
 
-    /** Shuts down without waiting and ends renewal; leases still held run out. Idempotent. */
+    /** Shuts down without waiting and ends renewal; leases still held run out, unless a thread has called {@link System#exit} in their frame. Idempotent. */
     @Override
     void close();
 }

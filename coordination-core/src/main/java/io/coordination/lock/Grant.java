@@ -1,5 +1,6 @@
 package io.coordination.lock;
 
+import io.coordination.runtime.RunningBody;
 import io.coordination.time.Moment;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
@@ -49,6 +50,10 @@ final class Grant implements Outcome {
 
     /** Made when the search for deadlocks first needs it. */
     private @Nullable GrantFrames frames;
+
+    /** The outermost open frame of the thread that acquired it; null if there is none. Only read when the manager closes. */
+    @Nullable
+    RunningBody work;
 
     Grant(Waiter waiter, Tenure tenure, Moment grantedAt) {
         this.waiter = waiter;

@@ -123,7 +123,11 @@ final class LeaseHandle implements Lease {
     public void holdFor(Duration atLeast, Duration atMost) {
         LockOptions times = grant.waiter.options.withMinimumHold(atLeast).withMaximumHold(atMost);
         ensureHeld();
-        step((lock, now) -> grant.holdFor(times, now));
+        step((lock, now) -> {
+            // The timer may be late, and a maximum hold that has passed must not be extended
+            lock.tick(now);
+            grant.holdFor(times, now);
+        });
         ensureHeld();
     }
 

@@ -111,6 +111,9 @@ final class ThreadFrames {
             this.frames = frames;
             this.lease = lease;
             this.current = lease;
+            if (lease.grant().work == null && lease.grant().waiter.thread == RunningBody.thread()) {
+                lease.grant().work = body;
+            }
             this.interrupter =
                     lease.grant().waiter.options.onLost() == OnLost.INTERRUPT ? loss -> body.interrupt() : null;
             if (interrupter != null) {
@@ -127,6 +130,9 @@ final class ThreadFrames {
             isClosed = true;
             if (isPublished) {
                 lease.grant().frames().remove(RunningBody.thread(), this);
+            }
+            if (lease.grant().work == body) {
+                lease.grant().work = null;
             }
             if (outer != null) {
                 outer.inner = inner;

@@ -138,7 +138,7 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
         return null;
     }
 
-    /** Takes no more calls. Waits until the earlier ones are answered, but no longer than for any answer. */
+    /** Takes no more calls. Waits until the earlier ones are answered, but for a second at most. */
     @Override
     public void close() {
         dispatcher.close();

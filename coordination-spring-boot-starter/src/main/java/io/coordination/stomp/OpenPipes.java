@@ -45,7 +45,7 @@ final class OpenPipes {
         open.forEach(StompPipe::closeSoon);
         try {
             CompletableFuture.allOf(open.stream().map(pipe -> pipe.end).toArray(CompletableFuture<?>[]::new))
-                    .get(Limits.FAREWELL.toMillis(), TimeUnit.MILLISECONDS);
+                    .get(1, TimeUnit.SECONDS);
         } catch (TimeoutException | ExecutionException | InterruptedException e) {
             open.forEach(pipe -> pipe.broken("closed here"));
             if (e instanceof InterruptedException) {

@@ -138,6 +138,20 @@ class ShedLockTests {
         assertThat(provider.lease("job").orElseThrow().token()).isGreaterThan(token);
     }
 
+    @Test
+    void anExpiredLockCannotBeExtendedAlthoughTheTimerIsLate() {
+        LockProvider withoutTimer = new CoordinationLockProvider(new LockManagerBuilder()
+                .timeSource(time)
+                .scheduler(new VirtualTime())
+                .build());
+        SimpleLock late = withoutTimer
+                .lock(new LockConfiguration(Instant.now(), "job", Duration.ofSeconds(2), Duration.ZERO))
+                .orElseThrow();
+        time.advance(Duration.ofSeconds(3));
+
+        assertThat(late.extend(Duration.ofHours(1), Duration.ZERO)).isEmpty();
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 30})
     void anExtensionCountsFromNow(int minutes) {
