@@ -1,6 +1,7 @@
 package io.coordination.lock;
 
 import io.coordination.runtime.BriefSpin;
+import io.coordination.runtime.RunningBody;
 import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
@@ -168,6 +170,18 @@ final class Stripe {
         List<Resource> resources = new ArrayList<>();
         forEach((resource, each) -> resources.add(resource));
         resources.forEach(resource -> stepIfPresent(resource, ResourceLock::shutDown));
+    }
+
+    /** A thread that calls {@link System#exit} within the frame of its lease never goes on. Without a frame, its lease may be in other hands. */
+    void releaseLeasesOfExitingThreads() {
+        List<Grant> held = new ArrayList<>();
+        forEach((resource, each) -> Optional.ofNullable(each.held()).ifPresent(held::add));
+        for (Grant grant : held) {
+            RunningBody work = grant.work;
+            if (work != null && work.isExiting()) {
+                stepIfPresent(grant.waiter.resource, (each, now) -> each.released(grant, now));
+            }
+        }
     }
 
     /** Returns null if this stripe has no lock for the resource. */

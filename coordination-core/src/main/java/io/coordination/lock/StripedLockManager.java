@@ -9,7 +9,6 @@ import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -246,7 +245,9 @@ final class StripedLockManager implements DistributedLockManager {
     @Override
     public void close() {
         CompletableFuture<@Nullable Void> unused = shutDown();
-        releaseLeasesOfExitingThreads();
+        for (Stripe stripe : stripes) {
+            stripe.releaseLeasesOfExitingThreads();
+        }
         if (wakeUps != null) {
             wakeUps.close();
         }
@@ -256,26 +257,6 @@ final class StripedLockManager implements DistributedLockManager {
         if (ownScheduler != null) {
             ownScheduler.close();
         }
-    }
-
-    /** A thread that calls {@link System#exit} within the frame of its lease never goes on. Without a frame, its lease may be in other hands. */
-    private void releaseLeasesOfExitingThreads() {
-        Map<Grant, RunningBody> entered = new HashMap<>();
-        for (Stripe stripe : stripes) {
-            stripe.forEach((resource, lock) -> {
-                Grant grant = lock.held();
-                RunningBody work = grant == null ? null : grant.work;
-                if (grant != null && work != null) {
-                    entered.put(grant, work);
-                }
-            });
-        }
-        entered.forEach((grant, work) -> {
-            if (work.isExiting()) {
-                Resource resource = grant.waiter.resource;
-                stripe(resource).stepIfPresent(resource, (lock, now) -> lock.released(grant, now));
-            }
-        });
     }
 
     private Runnable callback(Runnable task) {

@@ -1,5 +1,7 @@
 package io.coordination.jdbc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.LeaseRequest;
 import io.coordination.lock.LockOptions;
@@ -14,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
-import static org.assertj.core.api.Assertions.assertThat;
+
 @ParameterizedClass
 @EnumSource(StoreAtHand.Kind.class)
 @Timeout(120)
@@ -38,7 +40,9 @@ class PermitSearchTests {
 
     @Test
     void oneRequestFindsTheLastFreePermitOrThatThereIsNone() throws Exception {
-        List<LeaseRequest> held = IntStream.range(0, LIMIT).mapToObj(number -> plain(FIRST.plus(number), "b")).toList();
+        List<LeaseRequest> held = IntStream.range(0, LIMIT)
+                .mapToObj(number -> plain(FIRST.plus(number), "b"))
+                .toList();
         assertThat(answers(held)).hasOnlyElementsOfType(AcquireAnswer.Granted.class);
 
         for (int number : new int[] {0, 499, LIMIT - 1}) {
@@ -64,7 +68,6 @@ class PermitSearchTests {
         assertThat(under.store.acquire(search)).isEqualTo(answer);
     }
 
-
     @Test
     void searchesOfOneBatchGetDifferentPermitsBesideOtherRequests() throws Exception {
         answers(List.of(plain(FIRST, "b"), plain(FIRST.plus(1), "b"), plain(FIRST.plus(2), "b")));
@@ -75,9 +78,7 @@ class PermitSearchTests {
                 search(FIRST.plus(3)),
                 StoreAtHand.request(Resource.named("report"), "a")));
 
-        assertThat(answers.subList(0, 3))
-                .map(answer -> permit(answer).number())
-                .containsExactlyInAnyOrder(3, 4, 5);
+        assertThat(answers.subList(0, 3)).map(answer -> permit(answer).number()).containsExactlyInAnyOrder(3, 4, 5);
         assertThat(answers.get(3)).isInstanceOf(AcquireAnswer.Granted.class);
     }
 
@@ -95,7 +96,9 @@ class PermitSearchTests {
     }
 
     private List<AcquireAnswer> answers(List<LeaseRequest> requests) throws Exception {
-        return under.batches.acquire(requests).stream().map(CompletableFuture::join).toList();
+        return under.batches.acquire(requests).stream()
+                .map(CompletableFuture::join)
+                .toList();
     }
 
     private static LeaseRequest plain(Permit permit, String node) {

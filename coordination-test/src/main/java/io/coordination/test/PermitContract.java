@@ -1,14 +1,18 @@
 package io.coordination.test;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseState;
 import io.coordination.lock.LeaseStore;
 import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.LockNotAcquiredException;
+import io.coordination.lock.LockNotAcquiredException.Reason;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.lock.WakeUps;
+import io.coordination.test.FaultyStore.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,9 +21,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.coordination.lock.LockNotAcquiredException.Reason;
-import io.coordination.test.FaultyStore.Fault;
 
 /** The tests of locks with several permits, by three lock managers on a store. Extend it, and supply a store. */
 @Timeout(120)

@@ -1,5 +1,9 @@
 package io.coordination.benchmarks.stores;
 
+import io.coordination.benchmarks.loopback.Quiet;
+import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.Machine;
+import io.coordination.benchmarks.report.Page;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
@@ -9,10 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import io.coordination.benchmarks.loopback.Quiet;
-import io.coordination.benchmarks.report.Goals;
-import io.coordination.benchmarks.report.Machine;
-import io.coordination.benchmarks.report.Page;
 import org.redisson.Redisson;
 import org.redisson.api.RPermitExpirableSemaphore;
 import org.redisson.api.RedissonClient;
@@ -66,10 +66,11 @@ public final class PermitsSuite {
         Quiet.please();
         Page page = new Page("Permits");
         page.list(List.of(
-                "The servers and instances are those of [stores](stores.md): each answer takes " + Servers.DELAY.toMillis()
-                        + " ms, and the databases flush each commit.",
+                "The servers and instances are those of [stores](stores.md): each answer takes "
+                        + Servers.DELAY.toMillis() + " ms, and the databases flush each commit.",
                 "The threads are spread over two instances, and all use one lock. A call takes a permit, sleeps for its work, and releases the permit.",
-                "Redisson " + Machine.version(Redisson.class) + " has its own connections, and does not renew its permits."));
+                "Redisson " + Machine.version(Redisson.class)
+                        + " has its own connections, and does not renew its permits."));
         Goals goals = new Goals();
         try (Servers servers = new Servers();
                 Instances instances = new Instances()) {
@@ -84,7 +85,9 @@ public final class PermitsSuite {
                 Map<String, Trials> results = schedule.measure(setting.label, loads(setting), 1);
                 Trials.addTable(page, setting.label, "calls", results);
                 goals.atLeast(
-                        setting.label + ", Redis: ratio to Redisson", 1, Trials.ratio(results, label(Store.REDIS), REDISSON));
+                        setting.label + ", Redis: ratio to Redisson",
+                        1,
+                        Trials.ratio(results, label(Store.REDIS), REDISSON));
             }
         }
         goals.addTo(page);
@@ -94,7 +97,8 @@ public final class PermitsSuite {
     private void addSubjects(Store store, List<Instance> instances) {
         subjects.put(label(store), instances.stream().map(PermitsSuite::leases).toList());
         if (store == Store.REDIS) {
-            subjects.put(REDISSON, instances.stream().map(PermitsSuite::redisson).toList());
+            subjects.put(
+                    REDISSON, instances.stream().map(PermitsSuite::redisson).toList());
         }
     }
 
@@ -102,7 +106,9 @@ public final class PermitsSuite {
         Map<String, Load> loads = new LinkedHashMap<>();
         subjects.forEach((label, instances) -> loads.put(
                 label,
-                new Load(setting.threads, thread -> instances.get(thread % instances.size()).apply(setting))));
+                new Load(
+                        setting.threads,
+                        thread -> instances.get(thread % instances.size()).apply(setting))));
         return loads;
     }
 

@@ -1,10 +1,10 @@
 package io.coordination.spring.actuate;
 
-import io.coordination.lock.PermitStatus;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coordination.lock.EndedLease;
 import io.coordination.lock.Holder;
 import io.coordination.lock.LockStatus;
+import io.coordination.lock.PermitStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -46,10 +46,35 @@ public record CoordinationReport(
         @Nullable List<PermitsRow> permits) {
 
     /** A report without permits. */
-    public CoordinationReport(String node, String scope, String store, Totals totals, List<HeldRow> held, List<WaitingRow> waiting, List<EndedRow> history,
-        @Nullable PeerReport peers, @Nullable OperationsReport operations, @Nullable MessagesReport messages, @Nullable List<ElectionRow> elections,
-        @Nullable List<StateRow> states, @Nullable List<ConnectionRow> connections) {
-        this(node, scope, store, totals, held, waiting, history, peers, operations, messages, elections, states, connections, null);
+    public CoordinationReport(
+            String node,
+            String scope,
+            String store,
+            Totals totals,
+            List<HeldRow> held,
+            List<WaitingRow> waiting,
+            List<EndedRow> history,
+            @Nullable PeerReport peers,
+            @Nullable OperationsReport operations,
+            @Nullable MessagesReport messages,
+            @Nullable List<ElectionRow> elections,
+            @Nullable List<StateRow> states,
+            @Nullable List<ConnectionRow> connections) {
+        this(
+                node,
+                scope,
+                store,
+                totals,
+                held,
+                waiting,
+                history,
+                peers,
+                operations,
+                messages,
+                elections,
+                states,
+                connections,
+                null);
     }
 
     /**
@@ -122,7 +147,8 @@ public record CoordinationReport(
     public record PermitsRow(String name, String key, int permits, int held, int waiting) {
 
         static PermitsRow of(PermitStatus status) {
-            return new PermitsRow(status.lock().name(), status.lock().key(), status.limit(), status.held(), status.waiting());
+            return new PermitsRow(
+                    status.lock().name(), status.lock().key(), status.limit(), status.held(), status.waiting());
         }
     }
 

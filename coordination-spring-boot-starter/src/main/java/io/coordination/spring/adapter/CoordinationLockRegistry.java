@@ -6,11 +6,13 @@ import io.coordination.lock.LeaseLoss;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
+import io.coordination.spring.method.NumberText;
 import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ConcurrentModificationException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.WeakHashMap;
@@ -112,7 +114,10 @@ public class CoordinationLockRegistry
                     + key.getClass().getName()
                     + ", whose text may differ between instances. Use a text, a UUID or a number.");
         }
-        String text = key instanceof Enum<?> constant ? constant.name() : key.toString();
+        String ofNumber = key instanceof Number number ? NumberText.of(number) : null;
+        String text = key instanceof Enum<?> constant
+                ? constant.name()
+                : Objects.requireNonNullElse(ofNumber, key.toString());
         try {
             return Resource.of(name, text);
         } catch (IllegalArgumentException tooLongOrUnprintable) {
@@ -164,7 +169,10 @@ public class CoordinationLockRegistry
                 .withWaitAtMost(bounded(wait))
                 .withMaximumHold(maximumHold(owner.resource, ttl))
                 .withRenew(true);
-        Optional<Lease> lease = locks.get().tryAcquire(owner.resource, options);
+        // A call without a timeout cannot return false, so a deadlock must end it with its exception
+        Optional<Lease> lease = wait.equals(LockOptions.LONGEST)
+                ? Optional.of(locks.get().acquire(owner.resource, options))
+                : locks.get().tryAcquire(owner.resource, options);
         lease.ifPresent(taken -> held.put(owner, new Held(taken, entries, false)));
         return lease.isPresent();
     }

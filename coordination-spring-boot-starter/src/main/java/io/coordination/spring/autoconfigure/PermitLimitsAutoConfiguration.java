@@ -9,6 +9,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+
 /** Compares the numbers of permits with linked instances. */
 @AutoConfiguration(after = CoordinationAutoConfiguration.class)
 @ConditionalOnSingleCandidate(Channel.class)

@@ -63,7 +63,8 @@ final class AnnotationValidator implements SmartInitializingSingleton {
             throw new InvalidAnnotationException(problems);
         }
         if (!names.isEmpty()) {
-            beans.getBeanProvider(LockNameListener.class).forEach(listener -> names.forEach(name -> listener.lockNamed(name, permits.of(name))));
+            beans.getBeanProvider(LockNameListener.class)
+                    .forEach(listener -> names.forEach(name -> listener.lockNamed(name, permits.of(name))));
         }
         listeners.register();
         configured.names().keySet().stream()

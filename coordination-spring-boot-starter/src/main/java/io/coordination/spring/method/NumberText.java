@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /** Writes equal numbers as equal texts, whatever their type and scale: 1.50 as "1.5", and 1.0 and 1E+2 as the integers "1" and "100". */
-final class NumberText {
+public final class NumberText {
     private NumberText() {}
 
     /** Null for integer types, infinities and NaN, whose {@code toString} is already that text. */
-    static @Nullable String of(Number number) {
+    public static @Nullable String of(Number number) {
         if (number instanceof BigDecimal decimal) {
             return ofDecimal(decimal);
         }

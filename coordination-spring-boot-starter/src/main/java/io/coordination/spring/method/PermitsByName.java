@@ -1,9 +1,9 @@
 package io.coordination.spring.method;
 
-import java.util.Objects;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Finds methods that use one lock name with different numbers of permits. The larger number would break the limit of the other method. */
 final class PermitsByName {

@@ -115,7 +115,11 @@ public final class LockMeters implements LockObserver, LockNameListener {
             deadlocks = meters.counter("deadlocks", "Acquisitions that were refused to break a deadlock");
             meters.gauge("active", "Leases held now", active, AtomicInteger::get);
             meters.gauge("waiting", "Acquisitions that wait now", waiting, AtomicInteger::get);
-            meters.gauge("permits", "Callers that may hold one key at once, on all instances together", permits, AtomicInteger::get);
+            meters.gauge(
+                    "permits",
+                    "Callers that may hold one key at once, on all instances together",
+                    permits,
+                    AtomicInteger::get);
         }
 
         private void leavesQueue(boolean hasWaited) {

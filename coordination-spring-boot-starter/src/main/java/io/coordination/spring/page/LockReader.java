@@ -1,9 +1,9 @@
 package io.coordination.spring.page;
 
-import io.coordination.lock.PermitStatus;
 import io.coordination.lock.Acquisition;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockStatus;
+import io.coordination.lock.PermitStatus;
 import io.coordination.lock.Resource;
 import io.coordination.spring.page.Snapshot.Lock;
 import io.coordination.spring.page.Snapshot.Party;
@@ -55,7 +55,8 @@ record LockReader(
     List<Permits> readPermits(List<PermitStatus> all, Question question, int maximum) {
         return all.stream()
                 .filter(each -> matches(each.lock(), question.search()))
-                .map(each -> new Permits(each.lock().name(), each.lock().key(), each.limit(), each.held(), each.waiting()))
+                .map(each ->
+                        new Permits(each.lock().name(), each.lock().key(), each.limit(), each.held(), each.waiting()))
                 .sorted(Permits.BUSIEST_FIRST)
                 .limit(maximum)
                 .toList();

@@ -1,6 +1,5 @@
 package io.coordination.spring.page;
 
-import java.util.stream.Collectors;
 import io.coordination.spring.page.Snapshot.Event;
 import io.coordination.spring.page.Snapshot.Letter;
 import io.coordination.spring.page.Snapshot.Link;
@@ -15,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -37,7 +37,8 @@ record Overview(
     /** @param links only those that are down, or go through the store */
     record Instance(String node, boolean answers, String version, int held, int waiting, List<Link> links) {}
 
-    static Overview of(String self, List<String> nodes, Map<String, Snapshot> answers, WaitGraph graph, PageSettings settings) {
+    static Overview of(
+            String self, List<String> nodes, Map<String, Snapshot> answers, WaitGraph graph, PageSettings settings) {
         Collection<Snapshot> all = answers.values();
         Set<String> known = new TreeSet<>(nodes);
         all(all, Snapshot::links).forEach(link -> known.add(link.node()));
@@ -70,7 +71,8 @@ record Overview(
 
     private static List<Snapshot.Permits> permits(Collection<Snapshot> all, PageSettings settings) {
         return all(all, each -> Objects.requireNonNullElse(each.permits(), List.<Snapshot.Permits>of()))
-                .collect(Collectors.toMap(each -> List.of(each.name(), each.key()), each -> each, Snapshot.Permits::plus))
+                .collect(Collectors.toMap(
+                        each -> List.of(each.name(), each.key()), each -> each, Snapshot.Permits::plus))
                 .values()
                 .stream()
                 .sorted(Snapshot.Permits.BUSIEST_FIRST)

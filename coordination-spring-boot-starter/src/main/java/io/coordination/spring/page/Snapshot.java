@@ -72,8 +72,9 @@ record Snapshot(
     /** A lock with several permits. */
     record Permits(String name, String key, int permits, int held, int waiting) {
 
-        static final Comparator<Permits> BUSIEST_FIRST =
-                Comparator.comparingInt(Permits::waiting).thenComparingInt(Permits::held).reversed();
+        static final Comparator<Permits> BUSIEST_FIRST = Comparator.comparingInt(Permits::waiting)
+                .thenComparingInt(Permits::held)
+                .reversed();
 
         Permits plus(Permits other) {
             return new Permits(name, key, Math.max(permits, other.permits), held + other.held, waiting + other.waiting);

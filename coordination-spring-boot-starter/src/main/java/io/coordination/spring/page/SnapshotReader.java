@@ -1,9 +1,5 @@
 package io.coordination.spring.page;
 
-import io.coordination.lock.PermitStatus;
-import io.coordination.lock.Resource;
-import io.coordination.spring.permits.PermitLimits;
-import java.util.Set;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.DeadLetter;
 import io.coordination.causal.KeptDeadLetters;
@@ -13,6 +9,8 @@ import io.coordination.election.GroupStatus;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.election.Phase;
 import io.coordination.lock.LockStatus;
+import io.coordination.lock.PermitStatus;
+import io.coordination.lock.Resource;
 import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.RollbackReport;
@@ -20,6 +18,7 @@ import io.coordination.spring.page.Snapshot.Action;
 import io.coordination.spring.page.Snapshot.Letter;
 import io.coordination.spring.page.Snapshot.Link;
 import io.coordination.spring.page.Snapshot.Problem;
+import io.coordination.spring.permits.PermitLimits;
 import io.coordination.state.AtomicStateManager;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -148,7 +148,8 @@ record SnapshotReader(
     private static List<LockStatus> withoutWaitersForPermits(List<LockStatus> all, List<PermitStatus> permits) {
         Set<Resource> shared = permits.stream().map(PermitStatus::lock).collect(Collectors.toSet());
         return all.stream()
-                .map(lock -> shared.contains(lock.resource()) ? new LockStatus(lock.resource(), lock.held(), 0, null) : lock)
+                .map(lock ->
+                        shared.contains(lock.resource()) ? new LockStatus(lock.resource(), lock.held(), 0, null) : lock)
                 .filter(lock -> lock.held() != null || lock.waiting() > 0)
                 .toList();
     }
@@ -158,7 +159,8 @@ record SnapshotReader(
                 .flatMap(limits -> limits.disagreements().stream())
                 .map(it -> new Problem(
                         "permits " + it.name(),
-                        it.name() + " has " + it.ours() + " permits on " + node + ", but " + it.theirs() + " on " + it.node() + ".",
+                        it.name() + " has " + it.ours() + " permits on " + node + ", but " + it.theirs() + " on "
+                                + it.node() + ".",
                         "The larger number applies. Give all instances the same number, unless an update is under way.",
                         Map.of(),
                         null));

@@ -1,6 +1,5 @@
 package io.coordination.spring.page;
 
-import io.coordination.lock.Resource;
 import io.coordination.causal.DeadLetter;
 import io.coordination.causal.MessageObserver;
 import io.coordination.causal.MessageObserver.MessagesSkipped;
@@ -10,6 +9,7 @@ import io.coordination.election.Leader;
 import io.coordination.lock.EndedLease;
 import io.coordination.lock.LeaseLoss;
 import io.coordination.lock.LockObserver;
+import io.coordination.lock.Resource;
 import io.coordination.operation.OperationObserver;
 import io.coordination.operation.RollbackReport;
 import io.coordination.spring.actuate.LockHistory;

@@ -24,6 +24,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /**
  * Reports linked instances that give a lock name another number of permits. While they differ, the largest number is the limit.
  *
@@ -149,7 +150,11 @@ public final class PermitLimits implements LockObserver, LockNameListener {
                     log.warn(
                             "The instances disagree on the permits of the lock \"{}\": this one has {}, and {} has {}. Up to {} callers can hold it at once."
                                     + " That is expected during a rolling update. Otherwise give all instances the same number.",
-                            each.name(), each.ours(), each.node(), each.theirs(), Math.max(each.ours(), each.theirs()));
+                            each.name(),
+                            each.ours(),
+                            each.node(),
+                            each.theirs(),
+                            Math.max(each.ours(), each.theirs()));
                 }
             }
             reported = Set.copyOf(present);

@@ -1,6 +1,7 @@
 package io.coordination.spring.autoconfigure;
 
-import java.util.concurrent.BrokenBarrierException;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.coordination.annotation.AtomicOperation;
 import io.coordination.annotation.WithLock;
 import io.coordination.jdbc.CopiesOnAStore;
@@ -16,6 +17,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;
 import java.util.stream.Stream;
@@ -33,9 +35,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import reactor.core.publisher.Mono;
-import static org.assertj.core.api.Assertions.assertThat;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+
 class PermitsTests {
 
     private static final String PAGE = "--management.endpoints.web.exposure.include=coordination,coordinationpage";
@@ -59,14 +61,19 @@ class PermitsTests {
         export(left, first);
         export(left, end);
         export(right, end);
-        CompletableFuture<String> fourth = right.getBean(Exports.class).exportReactively("acme").toFuture();
+        CompletableFuture<String> fourth =
+                right.getBean(Exports.class).exportReactively("acme").toFuture();
 
         CopiesOnAStore.eventually(() -> {
-            assertThat(right.getBean(CoordinationEndpoint.class).report("exports", null).permits())
+            assertThat(right.getBean(CoordinationEndpoint.class)
+                            .report("exports", null)
+                            .permits())
                     .containsExactly(new CoordinationReport.PermitsRow("exports", "acme", 3, 1, 1));
             assertThat(page(left).path("permits").toString())
                     .isEqualTo("[{\"name\":\"exports\",\"key\":\"acme\",\"permits\":3,\"held\":3,\"waiting\":1}]");
-            assertThat(List.of("permits", "active", "waiting")).map(meter -> gauge(right, meter)).containsExactly(3.0, 1.0, 1.0);
+            assertThat(List.of("permits", "active", "waiting"))
+                    .map(meter -> gauge(right, meter))
+                    .containsExactly(3.0, 1.0, 1.0);
         });
         assertThat(fourth).isNotDone();
         first.complete("done");
@@ -78,16 +85,22 @@ class PermitsTests {
     void copiesThatDisagreeAreReportedUntilOneHasLeft(CapturedOutput output) {
         ApplicationContext left = copies.start("H2", List.of(Shop.class), PAGE, "--coordination.node-id=left");
         ConfigurableApplicationContext right = copies.start(
-                "H2", List.of(Shop.class), PAGE, "--coordination.node-id=right", "--coordination.locks.names.exports.permits=5");
+                "H2",
+                List.of(Shop.class),
+                PAGE,
+                "--coordination.node-id=right",
+                "--coordination.locks.names.exports.permits=5");
 
         CopiesOnAStore.eventually(() -> {
             assertThat(output)
                     .contains("permits of the lock \"exports\": this one has 3, and right has 5")
                     .contains("this one has 5, and left has 3");
-            assertThat(page(left).path("problems").toString()).contains("exports has 3 permits on left, but 5 on right");
+            assertThat(page(left).path("problems").toString())
+                    .contains("exports has 3 permits on left, but 5 on right");
         });
         right.close();
-        CopiesOnAStore.eventually(() -> assertThat(left.getBean(PermitLimits.class).disagreements()).isEmpty());
+        CopiesOnAStore.eventually(() ->
+                assertThat(left.getBean(PermitLimits.class).disagreements()).isEmpty());
     }
 
     @Test
@@ -129,11 +142,16 @@ class PermitsTests {
     }
 
     private static JsonNode page(ApplicationContext copy) {
-        return JsonMapper.shared().valueToTree(copy.getBean(CoordinationPageEndpoint.class).overview(null));
+        return JsonMapper.shared()
+                .valueToTree(copy.getBean(CoordinationPageEndpoint.class).overview(null));
     }
 
     private static double gauge(ApplicationContext copy, String meter) {
-        return copy.getBean(MeterRegistry.class).get("coordination.lock." + meter).tag("name", "exports").gauge().value();
+        return copy.getBean(MeterRegistry.class)
+                .get("coordination.lock." + meter)
+                .tag("name", "exports")
+                .gauge()
+                .value();
     }
 
     static class Exports {

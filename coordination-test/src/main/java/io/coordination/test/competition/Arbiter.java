@@ -1,13 +1,10 @@
 package io.coordination.test.competition;
 
-import io.coordination.lock.LeaseRelease;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.stream.Collectors;
 import io.coordination.ProcessId;
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.FencingToken;
 import io.coordination.lock.Holder;
+import io.coordination.lock.LeaseRelease;
 import io.coordination.lock.LeaseRequest;
 import io.coordination.lock.LeaseStore;
 import io.coordination.lock.LocalLeaseStore;
@@ -20,7 +17,9 @@ import io.coordination.lock.WakeUps;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.function.Executable;
 
@@ -191,7 +191,8 @@ final class Arbiter implements LeaseStore, WakeUps {
     /** Once the application has it. */
     HeldLock takeAway(Resource resource) {
         return take(resource, true, () -> {
-            if (!monitor.await(() -> tenants.keySet().stream().anyMatch(Permits.of(resource)) || wholeLockOf(resource) != null)) {
+            if (!monitor.await(
+                    () -> tenants.keySet().stream().anyMatch(Permits.of(resource)) || wholeLockOf(resource) != null)) {
                 throw new IllegalStateException("The application does not have the lock " + resource
                         + ", so the other instance cannot take it away. The application has "
                         + TakenLocks.inWords(tenants.keySet())
@@ -210,7 +211,10 @@ final class Arbiter implements LeaseStore, WakeUps {
         List<Tenant> losers = new ArrayList<>();
         HeldLock held = monitor.within(() -> {
             precondition.run();
-            tenants.keySet().stream().filter(Permits.of(resource)).toList().forEach(each -> losers.add(tenants.remove(each)));
+            tenants.keySet().stream()
+                    .filter(Permits.of(resource))
+                    .toList()
+                    .forEach(each -> losers.add(tenants.remove(each)));
             losers.forEach(loser -> loser.isOver = true);
             HeldLock taken = others.computeIfAbsent(resource, free -> claim(resource, losers, isKept));
             evict(losers);
@@ -244,7 +248,9 @@ final class Arbiter implements LeaseStore, WakeUps {
         if (monitor.within(() -> others.remove(held.resource, held))) {
             store.release(held.resource, held.ticket, released -> {});
             // The store does not know the waiters for its further permits
-            monitor.within(this::wanted).stream().filter(Permits.of(held.resource)).forEach(this::mayBeFree);
+            monitor.within(this::wanted).stream()
+                    .filter(Permits.of(held.resource))
+                    .forEach(this::mayBeFree);
         }
     }
 

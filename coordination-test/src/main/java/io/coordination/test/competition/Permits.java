@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+
 /** Relates the resources of permits to their lock, where only a resource is known. */
 final class Permits {
 
@@ -24,6 +25,8 @@ final class Permits {
     }
 
     static List<Resource> first(int count, Resource lock) {
-        return IntStream.range(0, count).mapToObj(number -> new Permit(lock, number, count).resource()).toList();
+        return IntStream.range(0, count)
+                .mapToObj(number -> new Permit(lock, number, count).resource())
+                .toList();
     }
 }

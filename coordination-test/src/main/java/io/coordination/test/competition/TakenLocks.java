@@ -108,7 +108,8 @@ final class TakenLocks implements LockObserver {
     }
 
     private String instead(Resource expected, int before) {
-        if (all.subList(0, before).stream().anyMatch(taken -> Permits.of(expected).test(taken.resource) && !taken.isOver)) {
+        if (all.subList(0, before).stream()
+                .anyMatch(taken -> Permits.of(expected).test(taken.resource) && !taken.isOver)) {
             return "none: the application has it since before the call.";
         }
         List<Resource> others = all.subList(before, all.size()).stream()

@@ -1,5 +1,7 @@
 package io.coordination.test.competition;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseState;
@@ -11,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static org.assertj.core.api.Assertions.assertThat;
+
 @WithOtherInstance
 @Timeout(60)
 class OtherInstancePermitsTests {
@@ -32,10 +34,13 @@ class OtherInstancePermitsTests {
     @Test
     void theApplicationGetsThePermitsThatAreLeft(DistributedLockManager locks, OtherInstance other) throws Exception {
         other.holdsPermits("exports", "acme", 2);
-        other.assertLocked("exports", "acme", () -> locks.run(EXPORTS, THREE, lease -> {
-            other.assertLocked("exports", "acme");
-            assertThat(locks.permits()).containsExactly(new PermitStatus(EXPORTS, 3, 1, 0));
-        }));
+        other.assertLocked(
+                "exports",
+                "acme",
+                () -> locks.run(EXPORTS, THREE, lease -> {
+                    other.assertLocked("exports", "acme");
+                    assertThat(locks.permits()).containsExactly(new PermitStatus(EXPORTS, 3, 1, 0));
+                }));
 
         other.holdsPermits("exports", "acme", 3);
         assertThat(locks.tryAcquire(EXPORTS, THREE)).isEmpty();

@@ -1,5 +1,10 @@
 package io.coordination.lock;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.coordination.lock.LockNotAcquiredException.Reason;
 import io.coordination.test.FaultyStore;
 import io.coordination.test.VirtualTime;
 import java.time.Duration;
@@ -17,10 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.assertj.core.api.Assertions.catchThrowable;
-import io.coordination.lock.LockNotAcquiredException.Reason;
 
 @Timeout(60)
 class PermitTests {
@@ -73,7 +74,8 @@ class PermitTests {
     void aRefusalWithoutAWaitCostsOneCallOfTheStore() throws InterruptedException {
         IntStream.range(0, 1_000).forEach(i -> take(there, THOUSAND));
 
-        assertThat(here.tryAcquire(EXPORTS, THOUSAND.withWaitAtMost(Duration.ZERO))).isEmpty();
+        assertThat(here.tryAcquire(EXPORTS, THOUSAND.withWaitAtMost(Duration.ZERO)))
+                .isEmpty();
 
         assertThat(counted.acquisitions()).isEqualTo(1);
         assertThat(counted.releases()).isZero();
@@ -81,7 +83,8 @@ class PermitTests {
 
     @Test
     void theReleaseOfAnyOfAThousandPermitsServesAWaiterAtOnce() {
-        List<Lease> held = IntStream.range(0, 1_000).mapToObj(i -> take(there, THOUSAND)).toList();
+        List<Lease> held =
+                IntStream.range(0, 1_000).mapToObj(i -> take(there, THOUSAND)).toList();
         CompletableFuture<Lease> waiting = here.acquireAsync(EXPORTS, THOUSAND);
 
         held.get(777).close();
@@ -93,7 +96,8 @@ class PermitTests {
     void waitersOfSeveralInstancesAreServedInTheirOrderOfArrival() {
         DistributedLockManager third = builder("third").build();
         LockOptions seven = TWO.withPermits(7);
-        List<Lease> held = IntStream.range(0, 7).mapToObj(i -> take(third, seven)).toList();
+        List<Lease> held =
+                IntStream.range(0, 7).mapToObj(i -> take(third, seven)).toList();
         List<CompletableFuture<Lease>> waiting = new ArrayList<>();
         for (DistributedLockManager instance : List.of(here, here, there, here, there, there, here)) {
             waiting.add(instance.acquireAsync(EXPORTS, seven));
@@ -122,10 +126,13 @@ class PermitTests {
 
     @Test
     void reentryKeepsItsPermit() throws InterruptedException {
-        here.run(EXPORTS, TWO, outer -> here.run(EXPORTS, TWO, inner -> {
-            assertThat(inner.resource()).isEqualTo(outer.resource());
-            assertThat(here.permits()).containsExactly(new PermitStatus(EXPORTS, 2, 1, 0));
-        }));
+        here.run(
+                EXPORTS,
+                TWO,
+                outer -> here.run(EXPORTS, TWO, inner -> {
+                    assertThat(inner.resource()).isEqualTo(outer.resource());
+                    assertThat(here.permits()).containsExactly(new PermitStatus(EXPORTS, 2, 1, 0));
+                }));
     }
 
     @Test
@@ -138,14 +145,23 @@ class PermitTests {
         assertThat(here.permits()).containsExactly(new PermitStatus(EXPORTS, 2, 1, 2));
         assertThat(here.locks().stream().mapToInt(LockStatus::waiting).sum()).isEqualTo(2);
         assertThat(here.status(EXPORTS).orElseThrow().waiting()).isEqualTo(2);
-        assertThat(here.acquisitions(EXPORTS, 10)).filteredOn(each -> !each.holds()).hasSize(2);
+        assertThat(here.acquisitions(EXPORTS, 10))
+                .filteredOn(each -> !each.holds())
+                .hasSize(2);
 
         cancelled.cancel(false);
         elsewhere.close();
         served.join().close();
         held.close();
         assertThat(events)
-                .containsExactly("acquired", "waiting", "waiting", "not acquired: null", "acquired after waiting", "ended", "ended");
+                .containsExactly(
+                        "acquired",
+                        "waiting",
+                        "waiting",
+                        "not acquired: null",
+                        "acquired after waiting",
+                        "ended",
+                        "ended");
         assertThat(here.whenIdle()).isDone();
     }
 

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+
 /**
  * Three managers ask for the permits of one lock in virtual time, with random options. Their requests and answers are late, lost and doubled, and
  * managers crash. Then the faults stop: every caller must be served, and nothing may remain.
@@ -108,14 +109,18 @@ final class PermitWalk {
         require(before == null || before.compareTo(lease.token()) < 0, "the token of a permit does not rise");
         require(
                 IntStream.range(0, call.options.permits())
-                        .anyMatch(number -> new Permit(LOCK, number, limit).resource().equals(lease.resource())),
+                        .anyMatch(number ->
+                                new Permit(LOCK, number, limit).resource().equals(lease.resource())),
                 "a caller got a permit beyond its limit");
         require(lease.remaining().compareTo(call.options.lease()) <= 0, "a caller got a longer lease than it wanted");
         call.lease = lease;
         if (call.options.permits() > 1) {
             require(
                     calls.subList(0, calls.indexOf(call)).stream()
-                            .noneMatch(earlier -> earlier.node == call.node && earlier.options.permits() > 1 && !earlier.result.isDone() && !call.node.mayHaveRequeued),
+                            .noneMatch(earlier -> earlier.node == call.node
+                                    && earlier.options.permits() > 1
+                                    && !earlier.result.isDone()
+                                    && !call.node.mayHaveRequeued),
                     "a later caller of an instance was served first");
         }
         check();
@@ -132,7 +137,10 @@ final class PermitWalk {
     }
 
     private void check() {
-        List<Resource> held = List.copyOf(calls).stream().filter(Call::holds).map(call -> call.lease.resource()).toList();
+        List<Resource> held = List.copyOf(calls).stream()
+                .filter(Call::holds)
+                .map(call -> call.lease.resource())
+                .toList();
         require(Set.copyOf(held).size() == held.size(), "two holders of one permit");
         require(held.size() <= limit, "more holders than permits");
         for (Call call : calls) {
@@ -217,7 +225,9 @@ final class PermitWalk {
 
         @Override
         public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
-            require(!released.contains(new LeaseRelease(request.resource(), request.ticket())), "a released ticket is used again");
+            require(
+                    !released.contains(new LeaseRelease(request.resource(), request.ticket())),
+                    "a released ticket is used again");
             count("searches", request.permit() != null);
             LeaseRequest sent = request.permit() == null || storeSearches ? request : request.only(request.permit());
             this.<AcquireAnswer>send(answer -> store.acquire(sent, answer), reply, AcquireAnswer.Unknown::new);
@@ -231,7 +241,8 @@ final class PermitWalk {
         @Override
         public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
             released.add(new LeaseRelease(resource, ticket));
-            this.<ReleaseAnswer>send(answer -> store.release(resource, ticket, answer), reply, ReleaseAnswer.Unknown::new);
+            this.<ReleaseAnswer>send(
+                    answer -> store.release(resource, ticket, answer), reply, ReleaseAnswer.Unknown::new);
         }
 
         @Override

@@ -1,5 +1,8 @@
 package io.coordination.lock;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
 import io.coordination.Mutant;
 import io.coordination.Mutation;
 import java.util.Map;
@@ -9,8 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
+
 /** The rules of permits under random faults, and each rule weakened on purpose. {@code -Dwalk.seeds=N} runs more than the default. */
 class PermitWalkTests {
 
@@ -20,11 +22,15 @@ class PermitWalkTests {
     void noInterleavingBreaksTheRules() {
         Map<String, Integer> counts = new TreeMap<>();
         for (long seed = 0; seed < SEEDS; seed++) {
-            assertThatCode(new PermitWalk(seed, counts)::run).as("seed %d", seed).doesNotThrowAnyException();
+            assertThatCode(new PermitWalk(seed, counts)::run)
+                    .as("seed %d", seed)
+                    .doesNotThrowAnyException();
         }
 
         System.out.println("permit walks: " + SEEDS + ", " + counts);
-        assertThat(counts).hasSize(9).allSatisfy((event, count) -> assertThat(count).as(event).isGreaterThan(SEEDS / 2));
+        assertThat(counts)
+                .hasSize(9)
+                .allSatisfy((event, count) -> assertThat(count).as(event).isGreaterThan(SEEDS / 2));
     }
 
     @Tag("mutations")

@@ -1,5 +1,7 @@
 package io.coordination.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -13,7 +15,7 @@ import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** Processes of one application that write to PostgreSQL, and the means to pause and kill them. */
 final class Applications implements AutoCloseable {
 
@@ -81,7 +83,9 @@ final class Applications implements AutoCloseable {
     void awaitRows(String table, int rows, String... nodes) {
         long last = number("select coalesce(max(id), 0) from " + table);
         for (String node : nodes) {
-            await(node + " makes progress", () -> number("select count(*) from " + table + " where id > ? and node = ?", last, node) >= rows);
+            await(
+                    node + " makes progress",
+                    () -> number("select count(*) from " + table + " where id > ? and node = ?", last, node) >= rows);
         }
     }
 

@@ -1,11 +1,13 @@
 package io.coordination.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** Three processes export under the permits of one lock, while they are paused and killed. */
 @EnabledOnOs(OS.LINUX)
 class ExportTests {
@@ -20,8 +22,9 @@ class ExportTests {
     @Timeout(300)
     void asManyTransactionsOverlapAsThereArePermits() throws Exception {
         try (Applications shop = new Applications("exports")) {
-            shop.jdbc.execute("create table export (id bigint generated always as identity, permit text, token bigint, node text,"
-                    + " began timestamptz, ended timestamptz)");
+            shop.jdbc.execute(
+                    "create table export (id bigint generated always as identity, permit text, token bigint, node text,"
+                            + " began timestamptz, ended timestamptz)");
             shop.jdbc.execute("create table paused (permit text, token bigint)");
             shop.start(ExportingInstance.class, "a", "b", "c");
             shop.awaitRows("export", EXPORTS_AS_PROGRESS, "a", "b", "c");
@@ -38,8 +41,9 @@ class ExportTests {
             shop.killAll();
 
             assertThat(shop.number(OVERLAPS)).isEqualTo(ExportingInstance.PERMITS);
-            assertThat(shop.jdbc.queryForList(
-                            "select * from (select *, lag(token) over (partition by permit order by id) as earlier from export) e where token < earlier"))
+            assertThat(
+                            shop.jdbc.queryForList(
+                                    "select * from (select *, lag(token) over (partition by permit order by id) as earlier from export) e where token < earlier"))
                     .as("exports out of token order")
                     .isEmpty();
         }

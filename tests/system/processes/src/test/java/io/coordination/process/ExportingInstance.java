@@ -20,6 +20,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
+
 /**
  * An application in a process of its own whose threads export under the permits of one lock. It ends with the process that has started it.
  *
@@ -35,7 +36,9 @@ class ExportingInstance {
     private static final Logger log = LoggerFactory.getLogger(ExportingInstance.class);
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        ApplicationContext started = new SpringApplicationBuilder(ExportingInstance.class).web(WebApplicationType.NONE).run(arguments);
+        ApplicationContext started = new SpringApplicationBuilder(ExportingInstance.class)
+                .web(WebApplicationType.NONE)
+                .run(arguments);
         Exports exports = started.getBean(Exports.class);
         for (int i = 0; i < PERMITS; i++) {
             new Thread(() -> exportForever(exports), "exporter-" + i).start();
@@ -47,7 +50,10 @@ class ExportingInstance {
         while (input.readLine() != null) {
             // Without a frame nothing checks the lease before the commit, except the guard
             try (Lease permit = locks.acquire(lock, locks.optionsFor(lock).withPermits(PERMITS))) {
-                jdbc.update("insert into paused values (?, ?)", permit.resource().key(), permit.token().value());
+                jdbc.update(
+                        "insert into paused values (?, ?)",
+                        permit.resource().key(),
+                        permit.token().value());
                 jdbc.update("insert into event values ('holds')");
                 if (input.readLine() != null) {
                     exports.exportUnder(permit);

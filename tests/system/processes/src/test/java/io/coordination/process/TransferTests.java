@@ -1,10 +1,12 @@
 package io.coordination.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.springframework.jdbc.core.JdbcTemplate;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** Three processes make random transfers under the locks of both accounts, while they are paused and killed. */
 @EnabledOnOs(OS.LINUX)
 class TransferTests {
@@ -40,15 +42,20 @@ class TransferTests {
                         OPENING_BALANCE))
                 .as("accounts that differ from their bookings")
                 .isEmpty();
-        assertThat(bank.jdbc.queryForList(
-                        "select * from (select *, lag(token) over (partition by account order by id) as earlier from booking) b where token < earlier"))
+        assertThat(
+                        bank.jdbc.queryForList(
+                                "select * from (select *, lag(token) over (partition by account order by id) as earlier from booking) b where token < earlier"))
                 .as("bookings out of token order")
                 .isEmpty();
     }
 
     private static void createTables(JdbcTemplate jdbc) {
         jdbc.execute("create table account (id int primary key, balance bigint not null)");
-        jdbc.execute("create table booking (id bigint generated always as identity, account int, amount int, token bigint, node text)");
-        jdbc.update("insert into account select id, ? from generate_series(0, ?) id", OPENING_BALANCE, BankInstance.ACCOUNTS - 1);
+        jdbc.execute(
+                "create table booking (id bigint generated always as identity, account int, amount int, token bigint, node text)");
+        jdbc.update(
+                "insert into account select id, ? from generate_series(0, ?) id",
+                OPENING_BALANCE,
+                BankInstance.ACCOUNTS - 1);
     }
 }

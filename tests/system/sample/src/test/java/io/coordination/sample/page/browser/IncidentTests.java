@@ -1,6 +1,5 @@
 package io.coordination.sample.page.browser;
 
-import io.coordination.spring.autoconfigure.DeadlockDetectionAutoConfiguration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -13,6 +12,7 @@ import io.coordination.lock.Resource;
 import io.coordination.sample.Trio;
 import io.coordination.shop.Shop;
 import io.coordination.shop.Shop.Payments;
+import io.coordination.spring.autoconfigure.DeadlockDetectionAutoConfiguration;
 import io.coordination.test.network.Wires;
 import java.io.IOException;
 import java.nio.file.Files;

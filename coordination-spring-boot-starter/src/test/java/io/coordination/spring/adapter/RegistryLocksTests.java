@@ -1,0 +1,55 @@
+package io.coordination.spring.adapter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.LockDeadlockException;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CyclicBarrier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class RegistryLocksTests {
+
+    private final DistributedLockManager locks = DistributedLockManager.inThisJvm();
+    private final CoordinationLockRegistry registry = new CoordinationLockRegistry(locks, "accounts");
+
+    @AfterEach
+    void close() {
+        locks.close();
+    }
+
+    @Test
+    void equalNumbersAreOneLock() {
+        assertThat(registry.obtain(new BigDecimal("1.50")))
+                .isSameAs(registry.obtain(1.5))
+                .isNotSameAs(registry.obtain(15));
+    }
+
+    @Test
+    void oneOfTwoThreadsThatWaitForEachOtherLearnsOfTheDeadlock() {
+        CyclicBarrier both = new CyclicBarrier(2);
+
+        List<CompletableFuture<Throwable>> transfers = Stream.of(1, 2)
+                .map(from -> CompletableFuture.supplyAsync(
+                        () -> catchThrowable(() -> registry.executeLocked(from, () -> {
+                            both.await();
+                            registry.executeLocked(3 - from, () -> {});
+                        })),
+                        task -> new Thread(task).start()))
+                .toList();
+
+        assertThat(transfers)
+                .map(CompletableFuture::join)
+                .filteredOn(Objects::nonNull)
+                .singleElement()
+                .isInstanceOf(LockDeadlockException.class);
+    }
+}
