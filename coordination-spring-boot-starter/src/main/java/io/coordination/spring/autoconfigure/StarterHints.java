@@ -12,6 +12,7 @@ final class StarterHints implements RuntimeHintsRegistrar {
             "com.zaxxer.hikari.HikariDataSource",
             "io.lettuce.core.RedisClient",
             "net.javacrumbs.shedlock.core.LockProvider",
+            "org.hibernate.Session",
             "org.postgresql.PGConnection",
             "org.springframework.integration.support.locks.DistributedLock",
             "org.springframework.jdbc.core.JdbcTemplate",

@@ -1,0 +1,134 @@
+package io.coordination.spring.fresh;
+
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
+import org.hibernate.collection.spi.PersistentCollection;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.property.access.internal.PropertyAccessStrategyBackRefImpl;
+import org.hibernate.type.BasicType;
+import org.hibernate.type.CollectionType;
+import org.hibernate.type.ComponentType;
+import org.hibernate.type.Type;
+import org.jspecify.annotations.Nullable;
+
+/** Compares and searches the attributes of entities, down into embeddables. Unlike Hibernate's dirty check, it runs no statement. */
+final class Attributes {
+
+    private enum Collections {
+        BY_IDENTITY,
+        IGNORED
+    }
+
+    private Attributes() {}
+
+    /** Compares a value with an earlier one. */
+    static boolean isSame(Type type, @Nullable Object one, @Nullable Object other, SessionFactoryImplementor factory) {
+        return isSame(type, one, other, factory, Collections.BY_IDENTITY);
+    }
+
+    /** Compares the state of an entity with that of its copy in another session. */
+    static boolean areSameExceptCollections(
+            Type[] types, Object[] original, Object[] copy, SessionFactoryImplementor factory) {
+        return areSame(types, original, copy, factory, Collections.IGNORED);
+    }
+
+    private static boolean areSame(
+            Type[] types, Object[] one, Object[] other, SessionFactoryImplementor factory, Collections collections) {
+        for (int i = 0; i < types.length; i++) {
+            if (!isSame(types[i], one[i], other[i], factory, collections)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isSame(
+            Type type,
+            @Nullable Object one,
+            @Nullable Object other,
+            SessionFactoryImplementor factory,
+            Collections collections) {
+        if (one == other || !isLoaded(one) || isVirtual(type)) {
+            return true;
+        }
+        if (type.isCollectionType()) {
+            return collections == Collections.IGNORED || isFlushedReplacement(one, other);
+        }
+        if (one == null || other == null || !isLoaded(other) || type.isAnyType()) {
+            return false;
+        }
+        if (type instanceof ComponentType embeddable) {
+            return one.getClass() == other.getClass()
+                    && areSame(
+                            embeddable.getSubtypes(),
+                            embeddable.getPropertyValues(one),
+                            embeddable.getPropertyValues(other),
+                            factory,
+                            collections);
+        }
+        return type.isEqual(one, other, factory)
+                || (type instanceof BasicType<?> basic && Objects.deepEquals(stored(basic, one), stored(basic, other)));
+    }
+
+    /** A flush leaves a replaced collection in the loaded state, but takes its role away. */
+    private static boolean isFlushedReplacement(@Nullable Object current, @Nullable Object earlier) {
+        return (current == null || hasRole(current)) && !hasRole(earlier);
+    }
+
+    private static boolean hasRole(@Nullable Object value) {
+        return value instanceof PersistentCollection<?> collection && collection.getRole() != null;
+    }
+
+    /** Such an embeddable only groups other attributes of its entity, for example those of an {@code IdClass}. */
+    private static boolean isVirtual(Type type) {
+        return type instanceof ComponentType embeddable && embeddable.isEmbedded();
+    }
+
+    /** Classes behind a converter or in a JSON column often lack {@code equals}. */
+    @SuppressWarnings("unchecked")
+    private static <T> Object stored(BasicType<T> type, Object value) {
+        return type.getValueConverter() == null && type.getJdbcType().isJson()
+                ? type.getJavaTypeDescriptor().toString((T) value)
+                : type.convertToRelationalValue(value);
+    }
+
+    /** False for a lazy attribute of an enhanced entity, and for the hidden reference to the owner of a unidirectional collection. */
+    static boolean isLoaded(@Nullable Object value) {
+        return value != LazyPropertyInitializer.UNFETCHED_PROPERTY
+                && value != PropertyAccessStrategyBackRefImpl.UNKNOWN;
+    }
+
+    static void forEachCollection(
+            Type[] types, Object[] values, BiConsumer<CollectionType, PersistentCollection<?>> action) {
+        for (int i = 0; i < types.length; i++) {
+            if (types[i] instanceof CollectionType type && values[i] instanceof PersistentCollection<?> collection) {
+                action.accept(type, collection);
+            } else if (types[i] instanceof ComponentType embeddable && !isVirtual(embeddable) && isLoaded(values[i])) {
+                forEachCollection(embeddable.getSubtypes(), embeddable.getPropertyValues(values[i]), action);
+            }
+        }
+    }
+
+    static boolean hasLargeObjects(SessionFactoryImplementor factory) {
+        AtomicBoolean found = new AtomicBoolean();
+        factory.getMappingMetamodel().forEachEntityDescriptor(entity -> {
+            if (Arrays.stream(entity.getPropertyTypes()).anyMatch(type -> hasLargeObject(type, factory))) {
+                found.set(true);
+            }
+        });
+        return found.get();
+    }
+
+    private static boolean hasLargeObject(Type type, SessionFactoryImplementor factory) {
+        if (type instanceof ComponentType embeddable) {
+            return Arrays.stream(embeddable.getSubtypes()).anyMatch(each -> hasLargeObject(each, factory));
+        }
+        if (type instanceof CollectionType collection) {
+            return hasLargeObject(collection.getElementType(factory), factory);
+        }
+        return type instanceof BasicType<?> basic && basic.getJdbcType().isLob();
+    }
+}

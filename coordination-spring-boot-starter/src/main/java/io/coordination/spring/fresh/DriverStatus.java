@@ -1,0 +1,63 @@
+package io.coordination.spring.fresh;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.util.ClassUtils;
+
+/** Servers tell their drivers with each answer whether a transaction has begun. JDBC has no method for that, so each driver is asked in its own way. */
+enum DriverStatus {
+    POSTGRESQL(
+            "org.postgresql.core.BaseConnection",
+            List.of("getTransactionState"),
+            state -> !state.toString().equals("IDLE")),
+    MARIADB("org.mariadb.jdbc.Connection", List.of("getContext", "getServerStatus"), flags -> ((int) flags & 1) != 0),
+    MYSQL(
+            "com.mysql.cj.jdbc.JdbcConnection",
+            List.of("getSession", "getServerSession", "inTransactionOnServer"),
+            Boolean.TRUE::equals);
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+
+    private final @Nullable Class<?> type;
+
+    @SuppressWarnings("ImmutableEnumChecker") // from List.of
+    private final List<String> getters;
+
+    @SuppressWarnings("ImmutableEnumChecker") // without state
+    private final Predicate<Object> hasBegun;
+
+    DriverStatus(String type, List<String> getters, Predicate<Object> hasBegun) {
+        ClassLoader loader = DriverStatus.class.getClassLoader();
+        this.type = ClassUtils.isPresent(type, loader) ? ClassUtils.resolveClassName(type, loader) : null;
+        this.getters = getters;
+        this.hasBegun = hasBegun;
+    }
+
+    /** Returns false only if the driver knows that the transaction has run no statement. Costs no round trip. */
+    static boolean mayHaveRunStatements(Connection connection) throws SQLException {
+        for (DriverStatus driver : values()) {
+            if (driver.type != null && connection.isWrapperFor(driver.type)) {
+                return driver.ask(connection.unwrap(driver.type));
+            }
+        }
+        return true;
+    }
+
+    private boolean ask(Object connection) {
+        try {
+            Object value = connection;
+            for (String getter : getters) {
+                value = value.getClass().getMethod(getter).invoke(value);
+            }
+            return hasBegun.test(value);
+        } catch (ReflectiveOperationException | RuntimeException otherVersion) {
+            log.debug("The driver of {} does not tell whether its transaction has begun", this, otherVersion);
+            return true;
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package io.coordination.spring.fresh;
+
+import jakarta.persistence.CacheRetrieveMode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.hibernate.Hibernate;
+import org.hibernate.collection.spi.PersistentCollection;
+import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.persister.collection.CollectionPersister;
+import org.hibernate.persister.entity.EntityPersister;
+import org.hibernate.type.EntityType;
+import org.hibernate.type.Type;
+import org.jspecify.annotations.Nullable;
+
+/** The content of a loaded collection, in a form that can be compared across sessions and moved between them. */
+final class Elements {
+
+    private final CollectionPersister persister;
+    private final Type elementType;
+
+    /** Of the keys of a map, or the ids of a bag that has some. */
+    private final @Nullable Type keyType;
+
+    private final boolean isOrdered;
+    private final List<Element> elements = new ArrayList<>();
+
+    private final class Element {
+        final @Nullable Object key;
+        final @Nullable Object value;
+
+        Element(@Nullable Object key, @Nullable Object value) {
+            this.key = key;
+            this.value = value;
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Element element
+                    && (keyType == null || Attributes.isSame(keyType, key, element.key, persister.getFactory()))
+                    && Attributes.isSame(elementType, value, element.value, persister.getFactory());
+        }
+
+        @Override
+        public int hashCode() {
+            if (keyType != null) {
+                return keyType.getHashCode(key, persister.getFactory());
+            }
+            return value == null ? 0 : elementType.getHashCode(value, persister.getFactory());
+        }
+    }
+
+    @SuppressWarnings("removal") // The mapping model, which is to replace these types, cannot compare or copy values
+    Elements(PersistentCollection<?> collection, CollectionPersister persister) {
+        this.persister = persister;
+        this.elementType = persister.getElementType();
+        this.keyType = collection instanceof Map ? persister.getIndexType() : persister.getIdentifierType();
+        this.isOrdered = persister.hasOrdering()
+                || persister.hasManyToManyOrdering()
+                || (persister.hasIndex() && collection instanceof List);
+        for (Iterator<?> entries = collection.entries(persister); entries.hasNext(); ) {
+            Object entry = entries.next();
+            Object key = null;
+            if (keyType != null) {
+                key = collection instanceof Map
+                        ? collection.getIndex(entry, elements.size(), persister)
+                        : collection.getIdentifier(entry, elements.size());
+            }
+            elements.add(new Element(key, collection.getElement(entry)));
+        }
+    }
+
+    /** The order counts only if the mapping has one. */
+    boolean areSameAs(Elements other) {
+        return isOrdered ? elements.equals(other.elements) : counts().equals(other.counts());
+    }
+
+    private Map<Element, Integer> counts() {
+        Map<Element, Integer> counts = new HashMap<>();
+        elements.forEach(element -> counts.merge(element, 1, Integer::sum));
+        return counts;
+    }
+
+    /** Returns the elements with the entities of that session, as {@link PersistentCollection#injectLoadedState} takes them. */
+    List<@Nullable Object> copyTo(SessionImplementor session, Object owner) {
+        if (elementType instanceof EntityType type) {
+            loadMissing(
+                    session.getFactory().getMappingMetamodel().getEntityDescriptor(type.getAssociatedEntityName()),
+                    session);
+        }
+        IdentityHashMap<Object, Object> copied = new IdentityHashMap<>();
+        List<@Nullable Object> state = new ArrayList<>();
+        for (Element element : elements) {
+            Object value = elementType.replace(element.value, null, session, owner, copied);
+            state.add(
+                    keyType == null
+                            ? value
+                            : new Object[] {keyType.replace(element.key, null, session, owner, copied), value});
+        }
+        return state;
+    }
+
+    /** Otherwise each new element would cost a statement, or be a proxy. */
+    private void loadMissing(EntityPersister type, SessionImplementor session) {
+        List<Object> ids = elements.stream()
+                .map(element -> element.value)
+                .filter(Objects::nonNull)
+                .map(entity -> type.getIdentifier(Hibernate.unproxy(entity), session))
+                // An id may contain entities, and becomes that of the loaded entity
+                .map(id -> type.getIdentifierType().replace(id, null, session, null, new IdentityHashMap<>()))
+                .filter(id ->
+                        session.getPersistenceContextInternal().getEntity(session.generateEntityKey(id, type)) == null)
+                .toList();
+        if (!ids.isEmpty()) {
+            session.findMultiple(type.getMappedClass(), ids, CacheRetrieveMode.BYPASS);
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.coordination.spring.fresh;
+
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Re-reads or discards the data that a thread has cached before it got a lock. Exclude this class to switch that off, with its warnings. */
+@AutoConfiguration
+@ConditionalOnClass(
+        name = {
+            "org.springframework.jdbc.datasource.ConnectionHolder",
+            "org.springframework.transaction.support.TransactionSynchronizationManager"
+        })
+public final class FreshDataAutoConfiguration {
+
+    @Bean
+    StaleReadWarnings coordinationStaleReadWarnings() {
+        return new StaleReadWarnings();
+    }
+
+    @Bean
+    TransactionSnapshots coordinationTransactionSnapshots(StaleReadWarnings warnings) {
+        return new TransactionSnapshots(warnings);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = {"jakarta.persistence.EntityManager", "org.springframework.orm.jpa.EntityManagerHolder"})
+    static class Jpa {
+
+        @Bean
+        PersistenceContexts coordinationPersistenceContexts(
+                StaleReadWarnings warnings, TransactionSnapshots snapshots) {
+            return new PersistenceContexts(warnings, snapshots);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = {"org.apache.ibatis.session.SqlSession", "org.mybatis.spring.SqlSessionHolder"})
+    static class MyBatis {
+
+        @Bean
+        MyBatisSessions coordinationMyBatisSessions() {
+            return new MyBatisSessions();
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package io.coordination.spring.fresh;
+
+import java.lang.reflect.Modifier;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.hibernate.collection.spi.AbstractPersistentCollection;
+import org.hibernate.collection.spi.PersistentCollection;
+import org.hibernate.engine.spi.CollectionEntry;
+import org.hibernate.engine.spi.PersistenceContext;
+import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.persister.collection.CollectionPersister;
+import org.hibernate.type.CollectionType;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ReflectionUtils;
+
+/** A collection that a session has loaded before the lock. */
+final class LoadedCollection {
+
+    private final SessionImplementor session;
+    private final CollectionType type;
+    private final PersistentCollection<?> collection;
+    private final CollectionEntry entry;
+    private final CollectionPersister persister;
+    private final boolean isChanged;
+
+    /** Null unless the database has other elements. */
+    private @Nullable Elements currentElements;
+
+    static boolean canBeStale(PersistenceContext context, PersistentCollection<?> collection, Object owner) {
+        CollectionEntry entry = context.getCollectionEntry(collection);
+        return collection.wasInitialized()
+                && collection.getOwner() == owner
+                && entry != null
+                && entry.getLoadedPersister() != null;
+    }
+
+    LoadedCollection(SessionImplementor session, CollectionType type, PersistentCollection<?> collection) {
+        this.session = session;
+        this.type = type;
+        this.collection = collection;
+        this.entry = session.getPersistenceContextInternal().getCollectionEntry(collection);
+        this.persister = Objects.requireNonNull(entry.getLoadedPersister());
+        this.isChanged = collection.isDirty() || (entry.getSnapshot() != null && !collection.equalsSnapshot(persister));
+    }
+
+    String role() {
+        return persister.getRole();
+    }
+
+    int size() {
+        return collection instanceof Map<?, ?> map ? map.size() : ((Collection<?>) collection).size();
+    }
+
+    boolean isChanged() {
+        return isChanged;
+    }
+
+    boolean changesOwner() {
+        return isChanged && !persister.isInverse();
+    }
+
+    /** Returns the same collection in another session, loaded or not. */
+    PersistentCollection<?> counterpartIn(SessionImplementor other, Object ownerThere) {
+        return (PersistentCollection<?>) type.getCollection(entry.getLoadedKey(), other, ownerThere, false);
+    }
+
+    void compareWith(PersistentCollection<?> copy) {
+        Elements current = new Elements(copy, persister);
+        if (!isChanged && !current.areSameAs(new Elements(collection, persister))) {
+            currentElements = current;
+        }
+    }
+
+    /** The collection stays the same object but gets a new backing collection, so that a loop over the old elements can go on. */
+    void update() {
+        if (currentElements == null) {
+            return;
+        }
+        List<?> state = currentElements.copyTo(session, collection.getOwner());
+        if (collection.getClass().desiredAssertionStatus()) {
+            dropBackingCollection();
+        }
+        collection.beginRead();
+        collection.injectLoadedState(persister.getAttributeMapping(), state);
+        collection.endRead();
+        entry.postInitialize(collection, session);
+    }
+
+    /** Hibernate's collections assert that they are filled only once, and the tests of applications run with assertions. */
+    private void dropBackingCollection() {
+        ReflectionUtils.doWithFields(
+                collection.getClass(),
+                field -> {
+                    ReflectionUtils.makeAccessible(field);
+                    field.set(collection, null);
+                },
+                field -> field.getDeclaringClass() != AbstractPersistentCollection.class
+                        && field.getDeclaringClass().getPackage() == PersistentCollection.class.getPackage()
+                        && !Modifier.isStatic(field.getModifiers())
+                        && (Collection.class.isAssignableFrom(field.getType()) || field.getType() == Map.class));
+    }
+}

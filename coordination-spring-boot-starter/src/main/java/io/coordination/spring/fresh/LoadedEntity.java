@@ -1,0 +1,214 @@
+package io.coordination.spring.fresh;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hibernate.Hibernate;
+import org.hibernate.LockMode;
+import org.hibernate.bytecode.spi.BytecodeEnhancementMetadata;
+import org.hibernate.engine.spi.EntityEntry;
+import org.hibernate.engine.spi.EntityKey;
+import org.hibernate.engine.spi.PersistenceContext;
+import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.engine.spi.Status;
+import org.hibernate.persister.entity.EntityPersister;
+import org.hibernate.type.Type;
+
+/** An entity that a session has loaded before the lock, and its loaded collections. */
+final class LoadedEntity {
+
+    private enum Row {
+        SAME,
+        DIFFERENT,
+        DELETED
+    }
+
+    private final SessionImplementor session;
+    private final PersistenceContext context;
+    private final Object instance;
+    private final EntityEntry entry;
+    private final Type[] types;
+    private final Object[] values;
+    private final List<LoadedCollection> collections = new ArrayList<>();
+    private final boolean isChanged;
+    private Row row = Row.SAME;
+
+    /** False for entities that are new, removed, locked, not loaded yet, known to be deleted, shared between sessions, or mere maps such as those of Envers. */
+    static boolean canBeStale(SessionImplementor session, Object instance, EntityEntry entry) {
+        EntityPersister persister = entry.getPersister();
+        return (entry.getStatus() == Status.MANAGED || entry.getStatus() == Status.READ_ONLY)
+                && entry.isExistsInDatabase()
+                && (!hasDatabaseLock(entry) || persister.hasCollections())
+                && !persister.canUseReferenceCacheEntries()
+                && persister.getMappedClass() != Map.class
+                && Hibernate.isInitialized(instance)
+                && session.getPersistenceContextInternal().getEntity(entry.getEntityKey()) == instance;
+    }
+
+    /** The transaction has written or locked the row, so the entity may even be newer than the transaction's snapshot. */
+    private static boolean hasDatabaseLock(EntityEntry entry) {
+        return entry.getLockMode().greaterThan(LockMode.OPTIMISTIC_FORCE_INCREMENT);
+    }
+
+    LoadedEntity(SessionImplementor session, Object instance, EntityEntry entry) {
+        this.session = session;
+        this.context = session.getPersistenceContextInternal();
+        this.instance = instance;
+        this.entry = entry;
+        this.types = persister().getPropertyTypes();
+        this.values = persister().getValues(instance);
+        Attributes.forEachCollection(types, values, (type, collection) -> {
+            if (LoadedCollection.canBeStale(context, collection, instance)) {
+                collections.add(new LoadedCollection(session, type, collection));
+            }
+        });
+        // The version also protects the entity's own collections, and a new one would hide their conflict
+        this.isChanged = IntStream.range(0, types.length).anyMatch(i -> isSaved(i) && differsFromLoaded(i))
+                || (persister().isVersioned() && collections.stream().anyMatch(LoadedCollection::changesOwner));
+    }
+
+    /** False for the inverse side of a one-to-one, and for columns that are not updatable. A flush leaves their loaded state as it is. */
+    private boolean isSaved(int attribute) {
+        return persister().getPropertyUpdateability()[attribute]
+                || types[attribute].isCollectionType()
+                || types[attribute].isComponentType();
+    }
+
+    private boolean differsFromLoaded(int attribute) {
+        return !Attributes.isSame(
+                types[attribute], values[attribute], loadedState(entry, values)[attribute], session.getFactory());
+    }
+
+    /** Hibernate keeps no loaded state for a read-only entity. */
+    private static Object[] loadedState(EntityEntry entry, Object[] values) {
+        Object[] loaded = entry.getLoadedState();
+        return loaded == null ? values : loaded;
+    }
+
+    boolean needsReading() {
+        return !hasDatabaseLock(entry) || !collections.isEmpty();
+    }
+
+    EntityPersister persister() {
+        return entry.getPersister();
+    }
+
+    Object id() {
+        return entry.getId();
+    }
+
+    /** The caller may remove those that are not to be re-read. */
+    List<LoadedCollection> collections() {
+        return collections;
+    }
+
+    void compareWith(EntityEntry ofCopy, Object copy) {
+        Object[] current = loadedState(ofCopy, ofCopy.getPersister().getValues(copy));
+        if (ofCopy.getPersister() != persister()) {
+            row = Row.DELETED;
+        } else if (!Attributes.areSameExceptCollections(
+                types, loadedState(entry, values), current, session.getFactory())) {
+            row = Row.DIFFERENT;
+        }
+    }
+
+    void foundNoRow() {
+        row = Row.DELETED;
+    }
+
+    /** Names the entity and its collections, as far as they have changes that are not flushed. */
+    Stream<String> pendingChanges() {
+        Stream<String> ofCollections =
+                collections.stream().filter(LoadedCollection::isChanged).map(each -> "The collection " + each.role());
+        return isChanged && !hasDatabaseLock(entry)
+                ? Stream.concat(Stream.of("An entity " + entry.getEntityName()), ofCollections)
+                : ofCollections;
+    }
+
+    /** As {@link #pendingChanges}, if the row has changed too. */
+    Stream<String> conflictingChanges() {
+        return row == Row.SAME ? Stream.empty() : pendingChanges();
+    }
+
+    void update() {
+        // An optimistic lock must still fail at the commit
+        if (isChanged || entry.getLockMode().greaterThan(LockMode.READ)) {
+            return;
+        }
+        if (row == Row.DELETED) {
+            // Without the holder a find asks the database. The entry stays: if the application changes
+            // the entity, the flush fails as usual, whereas the change of a detached entity would vanish.
+            context.removeEntityHolder(entry.getEntityKey());
+        } else if (row == Row.DIFFERENT) {
+            int[] setByApplication = IntStream.range(0, types.length)
+                    .filter(this::differsFromLoaded)
+                    .toArray();
+            reload();
+            Arrays.stream(setByApplication).forEach(i -> persister().setValue(instance, i, values[i]));
+            keepEqualValues();
+        }
+    }
+
+    /** Loads the row into the same instance. The session still knows the instance's collections, so they stay. */
+    private void reload() {
+        EntityKey key = entry.getEntityKey();
+        Object proxy = context.getProxy(key);
+        context.removeEntityHolder(key);
+        context.removeEntry(instance);
+        try {
+            forgetLazyAttributes();
+            if (persister().load(id(), instance, LockMode.NONE, session) == null) {
+                return;
+            }
+            context.setReadOnly(instance, entry.getStatus() == Status.READ_ONLY);
+            if (proxy != null) {
+                context.addProxy(key, proxy);
+            }
+        } finally {
+            if (!context.isEntryFor(instance)) {
+                restoreEntry();
+            }
+        }
+    }
+
+    private void forgetLazyAttributes() {
+        BytecodeEnhancementMetadata enhancement = persister().getBytecodeEnhancementMetadata();
+        if (enhancement.isEnhancedForLazyLoading()) {
+            var interceptor = enhancement.extractInterceptor(instance);
+            if (interceptor != null) {
+                interceptor.clearInitializedLazyFields();
+            }
+        }
+    }
+
+    /** For a row that was deleted after the comparison. */
+    private void restoreEntry() {
+        context.addEntry(
+                instance,
+                entry.getStatus(),
+                entry.getLoadedState(),
+                entry.getRowId(),
+                id(),
+                entry.getVersion(),
+                entry.getLockMode(),
+                true,
+                persister(),
+                false);
+    }
+
+    /** The application may still refer to an embeddable or another mutable value, and change the entity through it. */
+    private void keepEqualValues() {
+        Object[] reloaded = persister().getValues(instance);
+        for (int i = 0; i < types.length; i++) {
+            if (values[i] != reloaded[i]
+                    && Attributes.isLoaded(values[i])
+                    && (types[i].isComponentType() || types[i].isMutable())
+                    && Attributes.isSame(types[i], values[i], reloaded[i], session.getFactory())) {
+                persister().setValue(instance, i, values[i]);
+            }
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.coordination.spring.fresh;
+
+import io.coordination.lock.Lease;
+import java.lang.StackWalker.StackFrame;
+import java.lang.reflect.Proxy;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.aop.SpringProxy;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The method of the application that asks for a lock.
+ *
+ * @param isProxied whether an annotation on the method asks, and not its code
+ */
+record LockingMethod(String name, boolean isProxied) {
+
+    private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+    private static final List<String> LIBRARIES = List.of(
+            "java.",
+            "jdk.internal.",
+            "org.springframework.",
+            "org.hibernate.",
+            "net.javacrumbs.shedlock.",
+            "io.micrometer.");
+
+    static LockingMethod onThisThread() {
+        return STACK.walk(LockingMethod::nearest);
+    }
+
+    private static LockingMethod nearest(Stream<StackFrame> stack) {
+        // Between an advice and its proxy, code of the application is only another advice
+        boolean isInAdvice = false;
+        for (Iterator<StackFrame> frames = stack.iterator(); frames.hasNext(); ) {
+            StackFrame frame = frames.next();
+            Class<?> type = frame.getDeclaringClass();
+            isInAdvice |= ProxyMethodInvocation.class.isAssignableFrom(type);
+            if (isInAdvice ? SpringProxy.class.isAssignableFrom(type) : isOfApplication(type)) {
+                String method = frame.getMethodName();
+                return new LockingMethod(declaring(type, method).getName() + "." + method, isInAdvice);
+            }
+        }
+        return new LockingMethod("A task", false);
+    }
+
+    private static boolean isOfApplication(Class<?> type) {
+        String name = type.getName();
+        if (name.startsWith("io.coordination.")) {
+            return type.getProtectionDomain() != Lease.class.getProtectionDomain()
+                    && type.getProtectionDomain() != LockingMethod.class.getProtectionDomain();
+        }
+        return LIBRARIES.stream().noneMatch(name::startsWith);
+    }
+
+    private static Class<?> declaring(Class<?> type, String method) {
+        if (!Proxy.isProxyClass(type)) {
+            return ClassUtils.getUserClass(type);
+        }
+        return Arrays.stream(type.getInterfaces())
+                .filter(each -> ClassUtils.hasAtLeastOneMethodWithName(each, method))
+                .findFirst()
+                .orElse(type);
+    }
+}

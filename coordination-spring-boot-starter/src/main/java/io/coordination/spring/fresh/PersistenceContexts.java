@@ -1,0 +1,64 @@
+package io.coordination.spring.fresh;
+
+import io.coordination.lock.Lease;
+import io.coordination.lock.LockedWorkListener;
+import jakarta.persistence.EntityManager;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
+
+/** Finds the entity managers that open-in-view or a transaction has bound to the thread, and has their entities re-read. */
+final class PersistenceContexts implements LockedWorkListener {
+
+    private final StaleReadWarnings warnings;
+    private final @Nullable HibernateSessions hibernate;
+
+    PersistenceContexts(StaleReadWarnings warnings, TransactionSnapshots snapshots) {
+        this.warnings = warnings;
+        this.hibernate = ClassUtils.isPresent("org.hibernate.Session", PersistenceContexts.class.getClassLoader())
+                ? new HibernateSessions(warnings, snapshots)
+                : null;
+    }
+
+    @Override
+    public void beforeWork(Lease lease) {
+        Map<Object, Object> resources = TransactionSynchronizationManager.getResourceMap();
+        if (resources.isEmpty()) {
+            return;
+        }
+        // A copy, as entity listeners may bind further resources
+        for (Object resource : List.copyOf(resources.values())) {
+            EntityManager entities = resource instanceof EntityManagerHolder holder ? entityManager(holder) : null;
+            if (entities == null || !entities.isOpen()) {
+                continue;
+            }
+            Object session = entities.getDelegate();
+            if (hibernate != null && HibernateSessions.isSession(session)) {
+                refresh(hibernate, session, lease);
+            } else {
+                warnings.report(
+                        StaleRead.OTHER_PROVIDER, lease, session.getClass().getName());
+            }
+        }
+    }
+
+    private void refresh(HibernateSessions sessions, Object session, Lease lease) {
+        try {
+            sessions.refresh(session, lease);
+        } catch (LinkageError otherVersion) {
+            warnings.report(StaleRead.NOT_READABLE, lease, "this version of Hibernate", otherVersion);
+        }
+    }
+
+    /** Returns null for the holder of a stateless session, which caches nothing. */
+    private static @Nullable EntityManager entityManager(EntityManagerHolder holder) {
+        try {
+            return holder.getEntityManager();
+        } catch (IllegalStateException stateless) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package io.coordination.spring.fresh;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hibernate.engine.spi.EntityEntry;
+import org.hibernate.engine.spi.SessionImplementor;
+
+/** The entities and collections of a session that are re-read for one lock. If not all fit, those whose id is the lock's key come first, then the newest. */
+final class Selection {
+
+    private final SessionImplementor session;
+    private final int limit;
+    private final List<LoadedEntity> entities = new ArrayList<>();
+    private int rows;
+    private boolean isComplete = true;
+
+    Selection(SessionImplementor session, String key, int limit) {
+        this.session = session;
+        this.limit = limit;
+        Map.Entry<Object, EntityEntry>[] all =
+                session.getPersistenceContextInternal().reentrantSafeEntityEntries();
+        List<Map.Entry<Object, EntityEntry>> others = new ArrayList<>();
+        for (int i = all.length - 1; i >= 0; i--) {
+            if (isKey(all[i].getValue().getId(), key)) {
+                add(all[i].getKey(), all[i].getValue());
+            } else {
+                others.add(all[i]);
+            }
+        }
+        for (int i = 0; i < others.size() && (isComplete || rows < limit); i++) {
+            add(others.get(i).getKey(), others.get(i).getValue());
+        }
+    }
+
+    /** The text of a composite id is the application's code, and might load entities. */
+    private static boolean isKey(Object id, String key) {
+        return (id instanceof Number || id instanceof String || id instanceof UUID)
+                && id.toString().equals(key);
+    }
+
+    private void add(Object instance, EntityEntry entry) {
+        if (!LoadedEntity.canBeStale(session, instance, entry)) {
+            return;
+        }
+        LoadedEntity entity = new LoadedEntity(session, instance, entry);
+        if (entity.needsReading() && reserve(1)) {
+            entity.collections().removeIf(collection -> !reserve(Math.max(1, collection.size())));
+            entities.add(entity);
+        }
+    }
+
+    private boolean reserve(int more) {
+        if (rows + more > limit) {
+            isComplete = false;
+            return false;
+        }
+        rows += more;
+        return true;
+    }
+
+    List<LoadedEntity> entities() {
+        return entities;
+    }
+
+    Collection<List<LoadedEntity>> byType() {
+        return entities.stream()
+                .collect(Collectors.groupingBy(LoadedEntity::persister, LinkedHashMap::new, Collectors.toList()))
+                .values();
+    }
+
+    int rows() {
+        return rows;
+    }
+
+    boolean isComplete() {
+        return isComplete;
+    }
+}

@@ -1,0 +1,291 @@
+package io.coordination.spring.fresh;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.coordination.annotation.AtomicOperation;
+import io.coordination.annotation.WithLock;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Resource;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.SharedCacheMode;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.hibernate.resource.jdbc.spi.StatementInspector;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.function.Executable;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
+import org.springframework.orm.jpa.SharedEntityManagerCreator;
+import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
+import org.springframework.orm.jpa.support.OpenEntityManagerInViewInterceptor;
+import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+
+/** A web application with open-in-view for two persistence units, and the database access of another instance. */
+final class Bank {
+
+    private static final Map<Database, Bank> STARTED = new EnumMap<>(Database.class);
+    private static final AtomicLong IDS = new AtomicLong();
+
+    /** The statements of the application, without those of the other instance. */
+    final List<String> statements = new CopyOnWriteArrayList<>();
+
+    final HikariDataSource pool;
+    final EntityManager entities;
+    Service service;
+    DistributedLockManager locks;
+    ConfigurableApplicationContext application;
+
+    /** Its pool has one connection without auto-commit, and it fetches in batches. */
+    final EntityManager secondUnit;
+
+    private final EntityManagerFactory first;
+    private final EntityManagerFactory second;
+    private final EntityManagerFactory otherInstance;
+    private final HttpClient client =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    @Import({Web.class, Service.class})
+    static class App {}
+
+    @RestController
+    static class Web {
+        final Map<Long, Runnable> requests = new ConcurrentHashMap<>();
+
+        @PostMapping("/{id}")
+        void serve(@PathVariable("id") long id) {
+            requests.getOrDefault(id, () -> {}).run();
+        }
+    }
+
+    static class Service {
+        @WithLock(name = "wallet", key = "#p0")
+        @Transactional
+        public void locked(long id, Runnable work) {
+            work.run();
+        }
+
+        @WithLock(name = "wallet", key = "#p0")
+        @Transactional(propagation = Propagation.REQUIRES_NEW)
+        public void inNewTransaction(long id, Runnable work) {
+            work.run();
+        }
+
+        @WithLock(name = "audit")
+        @Transactional
+        public void audited(Runnable work) {
+            work.run();
+        }
+
+        @AtomicOperation
+        @WithLock(name = "wallet", key = "#p0")
+        @Transactional
+        public void operation(long id, Runnable work) {
+            work.run();
+        }
+    }
+
+    /** Ends the applications after a class of tests. Databases and persistence units stay for the next class. */
+    static final class Closing implements AfterAllCallback {
+        @Override
+        public void afterAll(ExtensionContext context) {
+            STARTED.values().forEach(bank -> bank.application.close());
+        }
+    }
+
+    static Bank on(Database database) {
+        Bank bank = STARTED.computeIfAbsent(database, Bank::new);
+        if (!bank.application.isActive()) {
+            bank.start();
+        }
+        return bank;
+    }
+
+    private Bank(Database database) {
+        pool = database.pool(4);
+        HikariDataSource secondPool = database.pool(1);
+        secondPool.setAutoCommit(false);
+        otherInstance = unit(database.pool(2), Map.of("hibernate.hbm2ddl.auto", "update"));
+        first = recordedUnit(pool, Map.of("hibernate.cache.region.factory_class", new MapRegions()));
+        second = recordedUnit(secondPool, Map.of("hibernate.default_batch_fetch_size", 16));
+        entities = SharedEntityManagerCreator.createSharedEntityManager(first);
+        secondUnit = SharedEntityManagerCreator.createSharedEntityManager(second);
+        start();
+    }
+
+    private void start() {
+        application = new SpringApplicationBuilder(App.class)
+                .registerShutdownHook(false)
+                .initializers((GenericApplicationContext beans) -> {
+                    beans.registerBean(DataSource.class, () -> new DelegatingDataSource(pool));
+                    beans.registerBean(JpaTransactionManager.class, () -> new JpaTransactionManager(first));
+                    beans.registerBean("first", WebMvcConfigurer.class, () -> openInView(first));
+                    beans.registerBean("second", WebMvcConfigurer.class, () -> openInView(second));
+                })
+                .run("--server.address=127.0.0.1", "--server.port=0", "--coordination.election.groups.bank.priority=0");
+        service = application.getBean(Service.class);
+        locks = application.getBean(DistributedLockManager.class);
+    }
+
+    EntityManagerFactory recordedUnit(DataSource data, Map<String, Object> settings) {
+        Map<String, Object> all = new HashMap<>(settings);
+        all.put("hibernate.session_factory.statement_inspector", (StatementInspector) sql -> {
+            statements.add(sql);
+            return sql;
+        });
+        return unit(data, all);
+    }
+
+    private static EntityManagerFactory unit(DataSource data, Map<String, Object> settings) {
+        LocalContainerEntityManagerFactoryBean unit = new LocalContainerEntityManagerFactoryBean();
+        unit.setDataSource(data);
+        unit.setManagedTypes(PersistenceManagedTypes.of(Stream.concat(Model.TYPES.stream(), RareMappings.TYPES.stream())
+                .map(Class::getName)
+                .toArray(String[]::new)));
+        unit.setSharedCacheMode(SharedCacheMode.ENABLE_SELECTIVE);
+        unit.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
+        unit.setJpaPropertyMap(settings);
+        unit.getJpaPropertyMap().put("hibernate.type.json_format_mapper", new RareMappings.Json());
+        unit.afterPropertiesSet();
+        return Objects.requireNonNull(unit.getObject());
+    }
+
+    private static WebMvcConfigurer openInView(EntityManagerFactory unit) {
+        OpenEntityManagerInViewInterceptor interceptor = new OpenEntityManagerInViewInterceptor();
+        interceptor.setEntityManagerFactory(unit);
+        return new WebMvcConfigurer() {
+            @Override
+            public void addInterceptors(InterceptorRegistry registry) {
+                registry.addWebRequestInterceptor(interceptor);
+            }
+        };
+    }
+
+    static long newId() {
+        return IDS.incrementAndGet();
+    }
+
+    /** Runs the code in a controller, and throws what it throws. */
+    void request(Executable controller) throws Exception {
+        long id = newId();
+        CompletableFuture<Boolean> outcome = new CompletableFuture<>();
+        application.getBean(Web.class).requests.put(id, () -> {
+            try {
+                controller.execute();
+                outcome.complete(true);
+            } catch (Throwable failure) {
+                outcome.completeExceptionally(failure);
+            }
+        });
+        String port = application.getEnvironment().getProperty("local.server.port");
+        client.send(
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/" + id))
+                        .POST(HttpRequest.BodyPublishers.noBody())
+                        .build(),
+                HttpResponse.BodyHandlers.discarding());
+        if (!outcome.getNow(false)) {
+            throw new AssertionError("The request has not reached the controller.");
+        }
+    }
+
+    /** Commits as another instance would. */
+    void elsewhere(Consumer<EntityManager> work) {
+        otherInstance.runInTransaction(work);
+    }
+
+    /** Takes a lock, without a transaction. */
+    void lock() {
+        try {
+            locks.acquire(Resource.of("wallet", "any")).close();
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    void inTransaction(Runnable work) {
+        inTransaction(TransactionDefinition.ISOLATION_READ_COMMITTED, work);
+    }
+
+    void inTransaction(int isolation, Runnable work) {
+        TransactionTemplate transaction = new TransactionTemplate(application.getBean(JpaTransactionManager.class));
+        transaction.setIsolationLevel(isolation);
+        transaction.executeWithoutResult(status -> work.run());
+    }
+
+    /** Saves an empty wallet, after {@code content} has filled it. */
+    long wallet(Consumer<Model.Wallet> content) {
+        Model.Wallet wallet = new Model.Wallet();
+        wallet.id = newId();
+        wallet.address = new Model.Address();
+        wallet.address.city = "Oslo";
+        content.accept(wallet);
+        elsewhere(other -> {
+            if (wallet.customer != null) {
+                other.persist(wallet.customer);
+            }
+            other.persist(wallet);
+        });
+        return wallet.id;
+    }
+
+    long wallet() {
+        return wallet(wallet -> {});
+    }
+
+    /** Changes or checks the committed wallet. */
+    void committed(long id, Consumer<Model.Wallet> work) {
+        elsewhere(other -> work.accept(other.find(Model.Wallet.class, id)));
+    }
+
+    Model.Wallet find(long id) {
+        return entities.find(Model.Wallet.class, id);
+    }
+
+    static Model.Payment pay(Model.Wallet wallet, int amount) {
+        Model.Payment payment = new Model.Payment();
+        payment.id = newId();
+        payment.amount = amount;
+        payment.wallet = wallet;
+        wallet.payments.add(payment);
+        return payment;
+    }
+
+    static Model.Customer customer(String name) {
+        Model.Customer customer = new Model.Customer();
+        customer.id = newId();
+        customer.name = name;
+        return customer;
+    }
+}

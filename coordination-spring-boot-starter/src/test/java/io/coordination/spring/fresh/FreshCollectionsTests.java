@@ -1,0 +1,177 @@
+package io.coordination.spring.fresh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coordination.spring.fresh.Model.Customer;
+import io.coordination.spring.fresh.Model.Payment;
+import io.coordination.spring.fresh.Model.Step;
+import io.coordination.spring.fresh.Model.Wallet;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.hibernate.Hibernate;
+import org.hibernate.Session;
+import org.hibernate.proxy.HibernateProxy;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.dao.OptimisticLockingFailureException;
+
+/** Collections that a request has loaded before its lock. */
+@ParameterizedClass
+@EnumSource(Database.class)
+@ExtendWith(Bank.Closing.class)
+class FreshCollectionsTests {
+
+    private final Bank bank;
+    private final long id;
+
+    FreshCollectionsTests(Database database) {
+        bank = Bank.on(database);
+        id = bank.wallet(wallet -> {
+            Bank.pay(wallet, 1);
+            Bank.pay(wallet, 2);
+            wallet.tags.addAll(List.of("a", "b"));
+            wallet.limits.putAll(Map.of("day", 1, "week", 2));
+            wallet.steps.addAll(List.of(new Step("a"), new Step("b")));
+            wallet.address.phones.add("1");
+        });
+    }
+
+    private Wallet loaded() {
+        Wallet wallet = bank.find(id);
+        List.of(wallet.payments, wallet.tags, wallet.limits, wallet.steps, wallet.address.phones)
+                .forEach(Hibernate::initialize);
+        return wallet;
+    }
+
+    @Test
+    void addedAndRemovedElementsAreSeenAndFurtherChangesAreSaved() throws Exception {
+        bank.request(() -> {
+            Wallet wallet = loaded();
+            Set<String> argument = wallet.tags;
+            bank.committed(id, other -> {
+                other.balance = 10;
+                other.payments.remove(0);
+                Bank.pay(other, 3);
+                other.tags.remove("a");
+                other.tags.add("c");
+                other.limits.putAll(Map.of("day", 2, "week", 1));
+                Collections.reverse(other.steps);
+                other.address.phones.add("2");
+            });
+            bank.service.locked(id, () -> {
+                assertThat(wallet.payments).extracting(Payment::amount).containsExactly(2, 3);
+                assertThat(wallet.limits).isEqualTo(Map.of("day", 2, "week", 1));
+                assertThat(wallet.steps).extracting(Step::name).containsExactly("b", "a");
+                assertThat(wallet.payments).noneMatch(HibernateProxy.class::isInstance);
+                wallet.payments.remove(1);
+                Bank.pay(wallet, 4);
+                argument.add("d");
+                wallet.steps.add(new Step("c"));
+                wallet.address.phones.add("3");
+            });
+        });
+        bank.committed(id, wallet -> {
+            assertThat(wallet.payments).extracting(Payment::amount).containsExactly(2, 4);
+            assertThat(wallet.tags).containsOnly("b", "c", "d");
+            assertThat(wallet.steps).extracting(Step::name).containsExactly("b", "a", "c");
+            assertThat(wallet.address.phones).containsExactlyInAnyOrder("1", "2", "3");
+        });
+    }
+
+    @Test
+    void aSortedCollectionGetsItsNewOrder() throws Exception {
+        bank.request(() -> {
+            Wallet wallet = loaded();
+            bank.committed(id, other -> other.payments.get(0).amount = 3);
+            bank.lock();
+            assertThat(wallet.payments).extracting(Payment::amount).containsExactly(2, 3);
+        });
+    }
+
+    @Test
+    void reReadingCausesNoWrite() throws Exception {
+        bank.request(() -> {
+            loaded();
+            bank.committed(id, other -> {
+                other.balance = 10;
+                other.payments.clear();
+                other.tags.clear();
+                other.steps.remove(0);
+            });
+            bank.statements.clear();
+            bank.service.locked(id, () -> {});
+            assertThat(bank.statements).allMatch(sql -> sql.startsWith("select"));
+        });
+    }
+
+    @Test
+    void aLoopOverACollectionSurvivesItsUpdate() throws Exception {
+        bank.request(() -> {
+            Wallet wallet = loaded();
+            for (Payment payment : wallet.payments) {
+                bank.committed(id, other -> Bank.pay(other, 100));
+                bank.service.locked(payment.id, () -> payment.amount += 10);
+            }
+            assertThat(wallet.payments).hasSize(4);
+        });
+        bank.committed(
+                id,
+                wallet ->
+                        assertThat(wallet.payments).extracting(Payment::amount).containsExactly(11, 12, 100, 100));
+    }
+
+    @Test
+    void changedCollectionsKeepTheirChangesWhileTheirOwnerIsFresh() throws Exception {
+        bank.request(() -> {
+            Wallet wallet = bank.find(id);
+            Bank.pay(wallet, 3);
+            wallet.tags.remove("a");
+            bank.committed(id, other -> other.balance = 10);
+            bank.service.locked(id, () -> wallet.balance++);
+        });
+        bank.committed(id, wallet -> {
+            assertThat(wallet.balance).isEqualTo(11);
+            assertThat(wallet.payments).hasSize(3);
+            assertThat(wallet.tags).containsOnly("b");
+        });
+    }
+
+    @Test
+    void aReplacedCollectionIsSaved() throws Exception {
+        bank.request(() -> {
+            bank.find(id).tags = new HashSet<>(Set.of("z"));
+            bank.committed(id, other -> other.balance = 10);
+            bank.service.locked(id, () -> {});
+        });
+        bank.committed(id, wallet -> assertThat(wallet.tags).containsOnly("z"));
+    }
+
+    @Test
+    void aVersionStillProtectsAChangedCollection() throws Exception {
+        Customer saved = Bank.customer("Ann");
+        bank.elsewhere(other -> other.persist(saved));
+        bank.request(() -> {
+            bank.entities.find(Customer.class, saved.id).roles.add("buyer");
+            bank.elsewhere(other -> other.find(Customer.class, saved.id).roles.add("seller"));
+            assertThatThrownBy(() -> bank.service.locked(saved.id, () -> {}))
+                    .isInstanceOf(OptimisticLockingFailureException.class);
+        });
+    }
+
+    @Test
+    void filtersApply() throws Exception {
+        bank.request(() -> {
+            bank.entities.unwrap(Session.class).enableFilter("large").setParameter("least", 2);
+            Wallet wallet = loaded();
+            bank.committed(id, other -> Bank.pay(other, 3));
+            bank.lock();
+            assertThat(wallet.payments).extracting(Payment::amount).containsExactly(2, 3);
+        });
+    }
+}

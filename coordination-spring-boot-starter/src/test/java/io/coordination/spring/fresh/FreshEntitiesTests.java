@@ -1,0 +1,363 @@
+package io.coordination.spring.fresh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coordination.spring.fresh.Model.Audited;
+import io.coordination.spring.fresh.Model.Box;
+import io.coordination.spring.fresh.Model.Card;
+import io.coordination.spring.fresh.Model.Customer;
+import io.coordination.spring.fresh.Model.Note;
+import io.coordination.spring.fresh.Model.Payment;
+import io.coordination.spring.fresh.Model.Rate;
+import io.coordination.spring.fresh.Model.SeatId;
+import io.coordination.spring.fresh.Model.Wallet;
+import jakarta.persistence.LockModeType;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.hibernate.Hibernate;
+import org.hibernate.Session;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.dao.OptimisticLockingFailureException;
+import org.springframework.transaction.TransactionDefinition;
+
+/** Entities that a request has loaded, and that another instance changes before the request gets its lock. */
+@ParameterizedClass
+@EnumSource(Database.class)
+@ExtendWith(Bank.Closing.class)
+class FreshEntitiesTests {
+
+    private final Bank bank;
+
+    FreshEntitiesTests(Database database) {
+        bank = Bank.on(database);
+    }
+
+    @Test
+    void anEntityPassedAsAnArgumentIsFreshAndSaved() throws Exception {
+        long id = bank.wallet();
+        bank.request(() -> {
+            Wallet argument = bank.find(id);
+            bank.committed(id, wallet -> wallet.balance = 10);
+            bank.service.locked(id, () -> argument.balance++);
+            assertThat(bank.find(id)).isSameAs(argument);
+        });
+        bank.committed(id, wallet -> assertThat(wallet.balance).isEqualTo(11));
+    }
+
+    @Test
+    void anOuterTransactionWithoutOpenInViewSeesFreshData() {
+        long id = bank.wallet();
+        bank.inTransaction(() -> {
+            bank.find(id);
+            bank.committed(id, wallet -> wallet.balance = 10);
+            bank.service.locked(id, () -> bank.find(id).balance++);
+        });
+        bank.committed(id, wallet -> assertThat(wallet.balance).isEqualTo(11));
+    }
+
+    @Test
+    void embeddablesAndAssociationsAreFresh() throws Exception {
+        long id = bank.wallet(wallet -> wallet.customer = Bank.customer("Ann"));
+        bank.request(() -> {
+            Wallet wallet = bank.find(id);
+            bank.elsewhere(other -> {
+                Wallet same = other.find(Wallet.class, id);
+                same.address.city = "Rome";
+                same.customer = other.merge(Bank.customer("Bob"));
+                addCard(same);
+            });
+            bank.service.locked(id, () -> {});
+            assertThat(wallet.address.city).isEqualTo("Rome");
+            assertThat(wallet.customer.name()).isEqualTo("Bob");
+            assertThat(wallet.card.wallet).isSameAs(wallet);
+        });
+    }
+
+    private static void addCard(Wallet wallet) {
+        wallet.card = new Card();
+        wallet.card.id = Bank.newId();
+        wallet.card.wallet = wallet;
+    }
+
+    @Test
+    void aVersionAndALargeObjectAreFresh() throws Exception {
+        Customer saved = Bank.customer("Ann");
+        saved.biography = "Born";
+        bank.elsewhere(other -> other.persist(saved));
+        bank.request(() -> {
+            bank.inTransaction(() -> bank.entities.find(Customer.class, saved.id));
+            bank.elsewhere(other -> other.find(Customer.class, saved.id).biography += ", grew");
+            bank.service.locked(saved.id, () -> bank.entities.find(Customer.class, saved.id).biography += ", paid");
+        });
+        bank.elsewhere(other ->
+                assertThat(other.find(Customer.class, saved.id).biography).isEqualTo("Born, grew, paid"));
+    }
+
+    @Test
+    void aSubclassWithACompositeIdIsFresh() throws Exception {
+        Box saved = new Box();
+        saved.hall = Bank.newId();
+        SeatId id = new SeatId(saved.hall, 0);
+        bank.elsewhere(other -> other.persist(saved));
+        bank.request(() -> {
+            Box box = bank.entities.find(Box.class, id);
+            bank.elsewhere(other -> other.find(Box.class, id).chairs = 4);
+            bank.lock();
+            assertThat(box.chairs).isEqualTo(4);
+        });
+    }
+
+    @Test
+    void aReadOnlyEntityIsFreshAndStaysReadOnly() throws Exception {
+        long id = bank.wallet(wallet -> wallet.tags.add("old"));
+        bank.request(() -> {
+            Wallet wallet = bank.find(id);
+            Hibernate.initialize(wallet.tags);
+            bank.entities.unwrap(Session.class).setReadOnly(wallet, true);
+            bank.committed(id, other -> {
+                other.balance = 10;
+                other.tags.add("new");
+            });
+            bank.service.locked(id, () -> assertThat(wallet.balance++).isEqualTo(10));
+            assertThat(wallet.tags).containsOnly("old", "new");
+        });
+        bank.committed(id, wallet -> assertThat(wallet.balance).isEqualTo(10));
+    }
+
+    @Test
+    void proxiesAndCollectionsStayLazyAndLoadInTheView() throws Exception {
+        long id = bank.wallet(wallet -> {
+            wallet.customer = Bank.customer("Ann");
+            Bank.pay(wallet, 5);
+        });
+        bank.request(() -> {
+            Wallet wallet = bank.find(id);
+            List<Payment> payments = wallet.payments;
+            bank.committed(id, other -> other.balance = 10);
+            bank.service.locked(id, () -> wallet.balance++);
+            assertThat(Hibernate.isInitialized(wallet.customer)).isFalse();
+            assertThat(Hibernate.isInitialized(payments)).isFalse();
+            assertThat(wallet.customer.name()).isEqualTo("Ann");
+            assertThat(payments).hasSize(1).isSameAs(wallet.payments);
+        });
+    }
+
+    @Test
+    void aLoadedProxyIsFreshAndKeepsItsIdentity() throws Exception {
+        Customer saved = Bank.customer("Ann");
+        bank.elsewhere(other -> other.persist(saved));
+        bank.request(() -> {
+            Customer proxy = bank.entities.getReference(Customer.class, saved.id);
+            proxy.name();
+            bank.elsewhere(other -> other.find(Customer.class, saved.id).name = "Bob");
+            bank.lock();
+            assertThat(proxy.name()).isEqualTo("Bob");
+            assertThat(bank.entities.find(Customer.class, saved.id)).isSameAs(proxy);
+        });
+    }
+
+    @Test
+    void aDeletedEntityIsNotFoundAndCanBeCreatedAgain() throws Exception {
+        long id = bank.wallet(wallet -> Bank.pay(wallet, 5));
+        bank.request(() -> {
+            Wallet deleted = bank.find(id);
+            Hibernate.initialize(deleted.payments);
+            bank.elsewhere(other -> other.remove(other.find(Wallet.class, id)));
+            bank.service.locked(id, () -> assertThat(bank.find(id)).isNull());
+            assertThat(deleted.tags).isEmpty();
+            bank.service.locked(id, () -> {
+                Wallet again = new Wallet();
+                again.id = id;
+                again.balance = 3;
+                bank.entities.persist(again);
+            });
+        });
+        bank.committed(id, wallet -> {
+            assertThat(wallet.balance).isEqualTo(3);
+            assertThat(wallet.payments).isEmpty();
+        });
+    }
+
+    @Test
+    void aChangeOfADeletedEntityFailsInsteadOfVanishing() throws Exception {
+        long id = bank.wallet();
+        bank.request(() -> {
+            Wallet argument = bank.find(id);
+            bank.elsewhere(other -> other.remove(other.find(Wallet.class, id)));
+            assertThatThrownBy(() -> bank.service.locked(id, () -> argument.balance++))
+                    .isInstanceOf(OptimisticLockingFailureException.class);
+        });
+    }
+
+    @Test
+    void pendingChangesStayAndAreNotFlushed() {
+        long parent = bank.wallet(wallet -> Bank.pay(wallet, 5));
+        long changed = bank.wallet();
+        long removed = bank.wallet();
+        long withNewCard = bank.wallet();
+        Customer persisted = Bank.customer("Ann");
+        bank.inTransaction(() -> {
+            bank.find(parent).payments.get(0).amount = 6;
+            bank.find(changed).balance = 7;
+            addCard(bank.find(withNewCard));
+            bank.entities.remove(bank.find(removed));
+            bank.entities.persist(persisted);
+            List.of(parent, changed, withNewCard).forEach(id -> bank.committed(id, wallet -> wallet.balance = 10));
+            bank.statements.clear();
+            bank.lock();
+            assertThat(bank.statements).allMatch(sql -> sql.startsWith("select"));
+            assertThat(bank.find(parent).balance).isEqualTo(10);
+            assertThat(bank.find(withNewCard).balance).isEqualTo(10);
+        });
+        bank.elsewhere(other -> {
+            assertThat(other.find(Wallet.class, parent).payments)
+                    .extracting(Payment::amount)
+                    .containsExactly(6);
+            assertThat(other.find(Wallet.class, changed).balance).isEqualTo(7);
+            assertThat(other.find(Wallet.class, withNewCard).card).isNotNull();
+            assertThat(other.find(Wallet.class, removed)).isNull();
+            assertThat(other.find(Customer.class, persisted.id)).isNotNull();
+        });
+    }
+
+    @Test
+    void anEntityWhoseChangesWereSavedIsFreshAgain() throws Exception {
+        long id = bank.wallet();
+        bank.request(() -> {
+            Wallet wallet = bank.find(id);
+            bank.inTransaction(() -> {
+                wallet.tags = new HashSet<>(Set.of("replaced"));
+                addCard(wallet);
+            });
+            bank.committed(id, other -> {
+                other.balance = 10;
+                other.tags.add("added");
+            });
+            bank.service.locked(id, () -> wallet.balance++);
+            assertThat(wallet.tags).containsOnly("replaced", "added");
+        });
+        bank.committed(id, wallet -> assertThat(wallet.balance).isEqualTo(11));
+    }
+
+    @Test
+    void changesThroughEarlierReferencesToValuesAreSaved() throws Exception {
+        long id = bank.wallet(wallet -> {
+            wallet.note = new Note();
+            wallet.note.text = "old";
+        });
+        bank.request(() -> {
+            Wallet wallet = bank.find(id);
+            Model.Address address = wallet.address;
+            Note note = wallet.note;
+            bank.committed(id, other -> other.balance = 10);
+            bank.service.locked(id, () -> {
+                wallet.balance++;
+                address.city = "Rome";
+                note.text = "new";
+            });
+        });
+        bank.committed(
+                id,
+                wallet -> assertThat(List.of(wallet.balance, wallet.address.city, wallet.note.text))
+                        .isEqualTo(List.of(11, "Rome", "new")));
+    }
+
+    @Test
+    void anOptimisticLockStillFails() {
+        Customer saved = Bank.customer("Ann");
+        bank.elsewhere(other -> other.persist(saved));
+        assertThatThrownBy(() -> bank.inTransaction(() -> {
+                    bank.entities.find(Customer.class, saved.id, LockModeType.OPTIMISTIC);
+                    bank.elsewhere(other -> other.find(Customer.class, saved.id).name = "Bob");
+                    bank.lock();
+                }))
+                .isInstanceOf(OptimisticLockingFailureException.class);
+    }
+
+    @Test
+    void aLockedRowIsNotSetBackToTheSnapshot() {
+        long first = bank.wallet();
+        Customer saved = Bank.customer("Ann");
+        bank.elsewhere(other -> other.persist(saved));
+        bank.inTransaction(TransactionDefinition.ISOLATION_DEFAULT, () -> {
+            bank.find(first);
+            bank.elsewhere(other -> other.find(Customer.class, saved.id).name = "Bob");
+            Customer customer = bank.entities.find(Customer.class, saved.id, LockModeType.PESSIMISTIC_WRITE);
+            Hibernate.initialize(customer.roles);
+            bank.lock();
+            assertThat(customer.name).isEqualTo("Bob");
+        });
+    }
+
+    @Test
+    void theSecondLevelCacheIsBypassed() throws Exception {
+        Rate saved = new Rate();
+        saved.id = Bank.newId();
+        bank.elsewhere(other -> other.persist(saved));
+        bank.entities.find(Rate.class, saved.id);
+        bank.elsewhere(other -> other.find(Rate.class, saved.id).percent = 5);
+        bank.request(() -> {
+            Rate rate = bank.entities.find(Rate.class, saved.id);
+            assertThat(rate.percent).as("from the cache").isZero();
+            bank.lock();
+            assertThat(rate.percent).isEqualTo(5);
+        });
+    }
+
+    @Test
+    void everyPersistenceUnitIsFreshEvenWithoutAutoCommit() throws Exception {
+        long id = bank.wallet();
+        bank.request(() -> {
+            List<Wallet> wallets = List.of(bank.find(id), bank.secondUnit.find(Wallet.class, id));
+            bank.committed(id, wallet -> wallet.balance = 10);
+            bank.lock();
+            assertThat(wallets).allMatch(wallet -> wallet.balance == 10);
+            // PostgreSQL refuses this in a transaction that has begun
+            bank.secondUnit.unwrap(Session.class).doWork(connection -> connection.setReadOnly(false));
+        });
+    }
+
+    @Test
+    void entityListenersMayTakeLocks() throws Exception {
+        Audited saved = new Audited();
+        saved.id = Bank.newId();
+        bank.elsewhere(other -> other.persist(saved));
+        bank.request(() -> {
+            Audited.LISTENER.set(bank::lock);
+            try {
+                Audited audited = bank.entities.find(Audited.class, saved.id);
+                bank.elsewhere(other ->
+                        other.createQuery("update Audited set visits = 10").executeUpdate());
+                bank.service.locked(saved.id, () -> audited.visits++);
+            } finally {
+                Audited.LISTENER.remove();
+            }
+        });
+        bank.elsewhere(
+                other -> assertThat(other.find(Audited.class, saved.id).visits).isEqualTo(11));
+    }
+
+    @Test
+    void aRowThatIsDeletedDuringTheReReadIsNotFound() throws Exception {
+        Audited saved = new Audited();
+        saved.id = Bank.newId();
+        bank.elsewhere(other -> other.persist(saved));
+        bank.request(() -> {
+            Audited audited = bank.entities.find(Audited.class, saved.id);
+            bank.elsewhere(other -> other.find(Audited.class, saved.id).visits = 10);
+            Audited.LISTENER.set(() -> {
+                Audited.LISTENER.remove();
+                bank.elsewhere(other -> other.remove(other.find(Audited.class, saved.id)));
+            });
+            bank.lock();
+            assertThat(bank.entities.find(Audited.class, saved.id)).isNull();
+            assertThatThrownBy(() -> bank.inTransaction(() -> audited.visits++))
+                    .isInstanceOf(OptimisticLockingFailureException.class);
+        });
+    }
+}

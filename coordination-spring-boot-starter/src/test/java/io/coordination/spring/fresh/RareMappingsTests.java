@@ -1,0 +1,118 @@
+package io.coordination.spring.fresh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.lock.Resource;
+import io.coordination.spring.fresh.RareMappings.Brand;
+import io.coordination.spring.fresh.RareMappings.Licence;
+import io.coordination.spring.fresh.RareMappings.Position;
+import io.coordination.spring.fresh.RareMappings.Shelf;
+import io.coordination.spring.fresh.RareMappings.Shop;
+import io.coordination.spring.fresh.RareMappings.Stock;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import org.hibernate.Hibernate;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+@ExtendWith({Bank.Closing.class, OutputCaptureExtension.class})
+class RareMappingsTests {
+
+    private final Bank bank = Bank.on(Database.POSTGRESQL);
+    private final Shop saved = new Shop();
+
+    @BeforeEach
+    void saveShop() {
+        saved.code = "shop " + Bank.newId();
+        saved.ownBrand = new Brand();
+        extend(saved, 1);
+        bank.elsewhere(other -> {
+            other.persist(saved);
+            Licence licence = new Licence();
+            licence.shop = saved;
+            other.persist(licence);
+        });
+    }
+
+    private static void extend(Shop shop, int number) {
+        Stock stock = new Stock();
+        stock.id.shop = shop;
+        stock.id.article = number;
+        shop.stocks.add(stock);
+        shop.shelves.add(new Shelf());
+        shop.brands.add(new Brand());
+        shop.doors.add("door " + number);
+        shop.tills.add(new Position(number, number));
+    }
+
+    private static List<Collection<?>> collections(Shop shop) {
+        return List.of(shop.stocks, shop.shelves, shop.brands, shop.doors, shop.tills);
+    }
+
+    private Licence loaded() {
+        Licence licence = bank.entities.find(Licence.class, saved.id);
+        collections(licence.shop).forEach(Hibernate::initialize);
+        return licence;
+    }
+
+    @Test
+    void unchangedEntitiesAreLeftAlone(CapturedOutput log) throws Exception {
+        bank.request(() -> {
+            Shop shop = loaded().shop;
+            Position till = shop.tills.iterator().next();
+            Instant updated = shop.updated;
+            bank.locks.run(Resource.named("shop"), lease -> {});
+            assertThat(shop.tills.iterator().next()).isSameAs(till);
+            assertThat(shop.updated).isSameAs(updated);
+            assertThat(shop.stocks.get(0).id.shop).isSameAs(shop);
+        });
+        assertThat(log).doesNotContain("may read stale data");
+    }
+
+    @Test
+    void allAttributesAreFreshAndCanBeChanged(CapturedOutput log) throws Exception {
+        bank.request(() -> {
+            Licence licence = loaded();
+            Shop shop = licence.shop;
+            bank.elsewhere(other -> {
+                Shop same = other.find(Shop.class, saved.id);
+                same.sales = 10;
+                same.code += " renamed";
+                same.logo = new byte[] {2};
+                same.hours.opens = 8;
+                same.position = new Position(3, 4);
+                same.ownBrand = new Brand();
+                same.shelves.get(0).boxes = 10;
+                same.stocks.get(0).pieces = 10;
+                extend(same, 2);
+                other.remove(other.find(Licence.class, saved.id));
+            });
+            bank.service.locked(saved.id, () -> {
+                assertThat(List.of(shop.doubled, (int) shop.logo[0], shop.hours.opens, shop.position.x()))
+                        .containsExactly(20, 2, 8, 3);
+                assertThat(shop.code).endsWith("renamed");
+                assertThat(shop.ownBrand.id).isNotEqualTo(saved.ownBrand.id);
+                assertThat(collections(shop)).allMatch(collection -> collection.size() == 2);
+                assertThat(shop.stocks).allMatch(stock -> stock.id.shop == shop);
+                assertThat(bank.entities.find(Licence.class, saved.id)).isNull();
+                shop.sales++;
+                shop.shelves.get(0).boxes++;
+                shop.stocks.forEach(stock -> stock.pieces++);
+                extend(shop, 3);
+            });
+            bank.service.locked(saved.id, () -> {});
+        });
+        bank.elsewhere(other -> {
+            Shop shop = other.find(Shop.class, saved.id);
+            assertThat(List.of(shop.sales, shop.shelves.get(0).boxes)).containsOnly(11);
+            assertThat(shop.stocks).extracting(stock -> stock.pieces).containsOnly(11, 1, 0);
+            assertThat(collections(shop)).allMatch(collection -> collection.size() == 3);
+            assertThat(shop.floors).containsExactly(1);
+        });
+        assertThat(log).doesNotContain("may read stale data");
+    }
+}

@@ -1,0 +1,220 @@
+package io.coordination.spring.fresh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.coordination.annotation.WithLock;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.LockManagerBuilder;
+import io.coordination.lock.LockStatus;
+import io.coordination.lock.Resource;
+import io.coordination.spring.fresh.Model.Audited;
+import io.coordination.spring.fresh.Model.Wallet;
+import jakarta.persistence.PersistenceException;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.hibernate.Session;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Warnings come once for each method, so most tests lock from their own code. */
+@ExtendWith({Bank.Closing.class, OutputCaptureExtension.class})
+class StaleReadWarningsTests {
+
+    private static final String WARNING = "may read stale data";
+    private static final String SNAPSHOT = "may already have its snapshot";
+
+    private final Bank bank = Bank.on(Database.MARIADB);
+    private final long id = bank.wallet();
+
+    private void read() {
+        bank.entities.createQuery("select count(*) from Wallet").getSingleResult();
+    }
+
+    @Test
+    void aChangedEntityIsReportedOnceForEachMethod(CapturedOutput log) throws Exception {
+        for (int i = 0; i < 2; i++) {
+            bank.request(() -> {
+                bank.find(id).balance++;
+                payments().first();
+            });
+            bank.request(() -> {
+                bank.find(id).tags.add("changed");
+                payments().second();
+            });
+        }
+        assertThat(log)
+                .containsOnlyOnce(
+                        "Payments.first may read stale data under the lock wallet. An entity " + Wallet.class.getName())
+                .containsOnlyOnce("Payments.second may read stale data under the lock wallet. The collection")
+                .contains("Change it only inside the lock.");
+    }
+
+    interface Payments {
+        @WithLock(name = "wallet")
+        default void first() {}
+
+        @WithLock(name = "wallet")
+        default void second() {}
+    }
+
+    /** A JDK proxy, with an advice of the application around the lock. */
+    private Payments payments() {
+        ProxyFactory proxy = new ProxyFactory(new Payments() {});
+        proxy.addAdvice((MethodInterceptor) call -> call.proceed());
+        proxy.addAdvisors(((Advised) bank.service).getAdvisors());
+        return (Payments) proxy.getProxy(getClass().getClassLoader());
+    }
+
+    @Test
+    void aChangeUnderAnOuterLockIsReportedOnlyIfItsRowHasChangedToo(CapturedOutput log) throws Exception {
+        Resource inner = Resource.named("inner");
+        bank.request(() -> bank.locks.run(Resource.named("outer"), outer -> {
+            bank.find(id).balance++;
+            bank.locks.run(inner, lease -> {});
+            assertThat(log).doesNotContain(WARNING);
+            bank.committed(id, wallet -> wallet.balance = 10);
+            bank.locks.run(inner, lease -> {});
+            assertThat(log).containsOnlyOnce("was changed before the lock");
+        }));
+    }
+
+    @Test
+    void aSnapshotIsReportedOnceWithTheAnnotatedMethod(CapturedOutput log) {
+        for (int i = 0; i < 2; i++) {
+            bank.inTransaction(TransactionDefinition.ISOLATION_DEFAULT, () -> {
+                read();
+                bank.service.audited(() -> {
+                    // A transaction of its own for a part of the work is no remedy
+                    bank.service.inNewTransaction(id, () -> {});
+                });
+            });
+        }
+        assertThat(log)
+                .containsOnlyOnce(SNAPSHOT)
+                .contains(
+                        Bank.Service.class.getName() + ".audited may read stale data",
+                        "REPEATABLE READ",
+                        "READ_COMMITTED");
+    }
+
+    @Test
+    void theRemediesForASnapshotEndItsWarning(CapturedOutput log) {
+        bank.inTransaction(TransactionDefinition.ISOLATION_READ_COMMITTED, () -> {
+            read();
+            take(bank.locks);
+        });
+        bank.inTransaction(TransactionDefinition.ISOLATION_DEFAULT, () -> {
+            bank.find(id);
+            bank.committed(id, wallet -> wallet.balance = 10);
+            bank.service.inNewTransaction(
+                    id, () -> assertThat(bank.find(id).balance).isEqualTo(10));
+        });
+        assertThat(log).doesNotContain(WARNING);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void withPlainJdbcOnlyATransactionThatHasReadIsReported(Database database, CapturedOutput log) {
+        Bank.on(database); // creates the tables
+        try (HikariDataSource pool = database.pool(1);
+                DistributedLockManager locks = withNewWarnings()) {
+            pool.setTransactionIsolation("TRANSACTION_REPEATABLE_READ");
+            TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(pool));
+            for (int i = 0; i < 2; i++) {
+                transaction.executeWithoutResult(status -> take(locks));
+            }
+            assertThat(log).doesNotContain(WARNING);
+            transaction.executeWithoutResult(status -> {
+                new JdbcTemplate(pool).queryForList("select id from Wallet");
+                take(locks);
+            });
+            assertThat(log).containsOnlyOnce(SNAPSHOT).contains("StaleReadWarningsTests.take may read");
+        }
+    }
+
+    private static DistributedLockManager withNewWarnings() {
+        return new LockManagerBuilder()
+                .workListener(new TransactionSnapshots(new StaleReadWarnings()))
+                .build();
+    }
+
+    private static void take(DistributedLockManager locks) {
+        try {
+            locks.run(Resource.named("report"), lease -> {});
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    @Test
+    void aLazyConnectionIsNotFetched() {
+        try (HikariDataSource pool = Database.MARIADB.pool(1)) {
+            new TransactionTemplate(new JdbcTransactionManager(new LazyConnectionDataSourceProxy(pool)))
+                    .executeWithoutResult(status -> {
+                        bank.lock();
+                        assertThat(pool.getHikariPoolMXBean().getActiveConnections())
+                                .isZero();
+                    });
+        }
+    }
+
+    @Test
+    void aFailedTransactionDoesNotKeepALockedMethodFromItsOwn() {
+        Bank postgres = Bank.on(Database.POSTGRESQL);
+        long wallet = postgres.wallet();
+        assertThatThrownBy(() -> postgres.inTransaction(() -> {
+                    postgres.find(wallet);
+                    try {
+                        postgres.entities.createNativeQuery("select 1 / 0").getSingleResult();
+                    } finally {
+                        postgres.service.inNewTransaction(wallet, () -> postgres.find(wallet).balance = -1);
+                    }
+                }))
+                .hasMessageContaining("by zero");
+        postgres.committed(wallet, failed -> assertThat(failed.balance).isEqualTo(-1));
+    }
+
+    @Test
+    void aFailureOfTheDatabaseEndsTheCallAndReleasesTheLock() throws Exception {
+        bank.request(() -> {
+            bank.find(id);
+            bank.entities.unwrap(Session.class).doWork(connection -> connection.abort(Runnable::run));
+            assertThatThrownBy(() -> bank.locks.run(Resource.named("failing"), lease -> {}))
+                    .isInstanceOf(PersistenceException.class);
+            assertThat(bank.locks.status(Resource.named("failing")).map(LockStatus::held))
+                    .isEmpty();
+        });
+    }
+
+    @Test
+    void anEntityThatCannotBeCopiedIsReportedAndOthersAreFresh(CapturedOutput log) throws Exception {
+        Audited saved = new Audited();
+        saved.id = Bank.newId();
+        bank.elsewhere(other -> other.persist(saved));
+        bank.request(() -> {
+            Wallet wallet = bank.find(id);
+            bank.entities.find(Audited.class, saved.id);
+            bank.committed(id, other -> other.balance = 10);
+            Audited.LISTENER.set(() -> {
+                Audited.LISTENER.remove();
+                throw new IllegalStateException("Loaded twice");
+            });
+            bank.locks.run(
+                    Resource.named("audit"), lease -> assertThat(wallet.balance).isEqualTo(10));
+        });
+        assertThat(log)
+                .contains("AndOthersAreFresh", "Re-reading failed for " + Audited.class.getName(), "Loaded twice");
+    }
+}
