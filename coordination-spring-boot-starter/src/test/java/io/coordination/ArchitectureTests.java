@@ -151,6 +151,7 @@ class ArchitectureTests {
             io.coordination.spring.page.OpenTransactions
             io.coordination.spring.page.PageSettings
             io.coordination.spring.page.Timeline
+            io.coordination.spring.fresh.FreshDataAutoConfiguration
             io.coordination.spring.method.NumberText
             io.coordination.spring.permits.PermitLimits
             io.coordination.spring.surroundings.LayeredSurroundings

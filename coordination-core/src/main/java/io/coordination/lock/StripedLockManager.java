@@ -112,14 +112,18 @@ final class StripedLockManager implements DistributedLockManager {
     }
 
     /** @param lease a handle, or a group of handles */
+    private static Lease prepareThreadFor(Lease lease) {
+        if (lease instanceof LeaseHandle handle) {
+            handle.prepareCallingThread();
+        } else {
+            lease.byResource().values().forEach(StripedLockManager::prepareThreadFor);
+        }
+        return lease;
+    }
+
     private static Lease readyForWork(Lease lease) {
         try {
-            if (lease instanceof LeaseHandle handle) {
-                handle.prepareCallingThread();
-            } else {
-                lease.byResource().values().forEach(each -> ((LeaseHandle) each).prepareCallingThread());
-            }
-            return lease;
+            return prepareThreadFor(lease);
         } catch (RuntimeException | Error failed) {
             lease.closeAndWait();
             throw failed;
@@ -174,7 +178,7 @@ final class StripedLockManager implements DistributedLockManager {
     @Override
     public <T extends @Nullable Object> CompletableFuture<T> callAsync(
             Resource resource, LockOptions options, Function<? super Lease, ? extends CompletionStage<T>> body) {
-        return AsyncCall.run(acquireAsync(resource, options), body);
+        return AsyncCall.run(acquireAsync(resource, options), lease -> body.apply(prepareThreadFor(lease)));
     }
 
     @Override
@@ -185,6 +189,12 @@ final class StripedLockManager implements DistributedLockManager {
     @Override
     public CompletableFuture<Lease> acquireAllAsync(LockSet locks, Map<Resource, Lease> held) {
         return AsyncGroupAcquisition.acquire(locks, held, time, this::acquireAsync);
+    }
+
+    @Override
+    public <T extends @Nullable Object> CompletableFuture<T> callAllAsync(
+            LockSet locks, Function<? super Lease, ? extends CompletionStage<T>> body) {
+        return AsyncCall.run(acquireAllAsync(locks), lease -> body.apply(prepareThreadFor(lease)));
     }
 
     @Override

@@ -1,0 +1,71 @@
+package io.coordination.lock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class LockedWorkListenerTests {
+
+    private static final Resource FIRST = Resource.of("account", "1");
+    private static final Resource SECOND = Resource.of("account", "2");
+    private static final LockOptions OPTIONS = LockOptions.defaults();
+
+    /** For each call of the listener, how many locks were held. */
+    private final List<Integer> calls = new ArrayList<>();
+
+    private RuntimeException failure;
+
+    private final DistributedLockManager locks =
+            new LockManagerBuilder().workListener(this::beforeWork).build();
+
+    private void beforeWork(Lease lease) {
+        calls.add(locks.locks().size());
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    @AfterEach
+    void close() {
+        locks.close();
+    }
+
+    @Test
+    void itRunsOnceForEachGrantAndNotForReentry() throws InterruptedException {
+        locks.run(FIRST, outer -> locks.run(FIRST, inner -> {}));
+        locks.run(FIRST, OPTIONS.withPermits(3), lease -> {});
+
+        assertThat(calls).containsExactly(1, 1);
+    }
+
+    @Test
+    void itRunsOnceAfterTheLastOfSeveralLocks() throws InterruptedException {
+        locks.runAll(List.of(FIRST, SECOND), both -> {});
+
+        assertThat(calls).containsExactly(2);
+    }
+
+    @Test
+    void itRunsBeforeAnAsynchronousBody() {
+        Function<Lease, CompletableFuture<Integer>> body = lease -> CompletableFuture.completedFuture(calls.size());
+
+        assertThat(locks.callAsync(FIRST, OPTIONS, body)).isCompletedWithValue(1);
+        assertThat(locks.callAllAsync(LockSet.of(List.of(FIRST, SECOND), OPTIONS), body))
+                .isCompletedWithValue(2);
+    }
+
+    @Test
+    void itsFailureReachesTheCallerAndReleasesTheLocks() {
+        failure = new IllegalStateException("the database is down");
+
+        assertThatThrownBy(() -> locks.acquireAll(List.of(FIRST, SECOND))).isSameAs(failure);
+
+        assertThat(locks.locks()).isEmpty();
+    }
+}
