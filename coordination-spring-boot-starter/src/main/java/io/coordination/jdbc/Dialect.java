@@ -99,8 +99,8 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Other
      * Finds the first available permit for each search in one statement, and takes it if no ticket waits for it. Returns one result for each search
      * that has found a permit; null if this database cannot do that.
      */
-    default @Nullable List<PermitSearch.Found> searchPermits(
-            JdbcOperations jdbc, TakeRules rules, List<PermitSearch.Start> searches) {
+    default @Nullable List<FoundPermit> searchPermits(
+            JdbcOperations jdbc, TakeRules rules, List<PermitClaim> searches) {
         return null;
     }
 

@@ -67,14 +67,14 @@ final class LockRows {
 
     /** As {@link Dialect#searchPermits}. */
     @Nullable
-    List<PermitSearch.Found> searchPermits(JdbcOperations jdbc, List<LeaseRequest> searches) {
+    List<FoundPermit> searchPermits(JdbcOperations jdbc, List<LeaseRequest> searches) {
         return dialect.searchPermits(
-                jdbc, rules, searches.stream().map(this::start).toList());
+                jdbc, rules, searches.stream().map(this::permitClaim).toList());
     }
 
-    private PermitSearch.Start start(LeaseRequest search) {
+    private PermitClaim permitClaim(LeaseRequest search) {
         Permit first = Objects.requireNonNull(search.permit());
-        return new PermitSearch.Start(
+        return new PermitClaim(
                 first,
                 claim(search.only(first.withNumber(0))),
                 format.beginningOfId(first.lock().name()));

@@ -32,24 +32,6 @@ record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<String> wak
     /** So many permits are read at first. All others are read only if none of these is available. */
     private static final int FIRST_READ = 8;
 
-    /**
-     * A search, for {@link Dialect#searchPermits}.
-     *
-     * @param claim for permit zero
-     * @param beginningOfId as {@link TableFormat#beginningOfId}, for the name of the lock
-     */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Start(Permit first, Claim claim, byte[] beginningOfId) {}
-
-    /**
-     * The permit that a search has found.
-     *
-     * @param search its index among the searches
-     * @param tokenBase of its grant; 0 if it was not taken
-     * @param needsTakeRules whether it is still to be taken; if not, and it was not taken, another ticket was quicker
-     */
-    record Found(int search, int number, long tokenBase, boolean needsTakeRules) {}
-
     List<AcquireAnswer> acquire(List<LeaseRequest> requests) {
         List<LeaseRequest> plain =
                 requests.stream().filter(request -> request.permit() == null).toList();
@@ -72,20 +54,20 @@ record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<String> wak
     }
 
     private void search(List<LeaseRequest> searches, Map<LeaseRequest, AcquireAnswer> answers) {
-        List<Found> results = protocol.rows().searchPermits(jdbc, searches);
+        List<FoundPermit> results = protocol.rows().searchPermits(jdbc, searches);
         searches.forEach(search -> answers.put(search, new AcquireAnswer.NoFreePermit()));
         Map<Permit, LeaseRequest> toTake = new HashMap<>();
         Set<Resource> chosen = new HashSet<>();
-        for (Found found : results == null ? read(searches) : results) {
-            LeaseRequest search = searches.get(found.search);
-            Permit permit = first(search).withNumber(found.number);
+        for (FoundPermit found : results == null ? read(searches) : results) {
+            LeaseRequest search = searches.get(found.search());
+            Permit permit = first(search).withNumber(found.number());
             answers.remove(search);
-            if (found.tokenBase != 0) {
+            if (found.tokenBase() != 0) {
                 answers.put(
                         search,
                         new AcquireAnswer.PermitGranted(
-                                permit, protocol.grantedWithoutWaiters(search, found.tokenBase)));
-            } else if (found.needsTakeRules && chosen.add(permit.resource())) {
+                                permit, protocol.grantedWithoutWaiters(search, found.tokenBase())));
+            } else if (found.needsTakeRules() && chosen.add(permit.resource())) {
                 toTake.put(permit, search);
             }
         }
@@ -120,8 +102,8 @@ record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<String> wak
     }
 
     /** Chooses a different available permit for each search. */
-    private List<Found> read(List<LeaseRequest> searches) {
-        List<Found> found = new ArrayList<>();
+    private List<FoundPermit> read(List<LeaseRequest> searches) {
+        List<FoundPermit> found = new ArrayList<>();
         Set<Resource> chosen = new HashSet<>();
         List<Integer> open = IntStream.range(0, searches.size()).boxed().collect(Collectors.toList());
         for (int reach : List.of(FIRST_READ, LockOptions.MAXIMUM_PERMITS)) {
@@ -137,7 +119,7 @@ record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<String> wak
                         .filter(permit ->
                                 isAvailable(rows.get(permit.resource()), search) && chosen.add(permit.resource()))
                         .findFirst();
-                available.ifPresent(permit -> found.add(new Found(i, permit.number(), 0, true)));
+                available.ifPresent(permit -> found.add(new FoundPermit(i, permit.number(), 0, true)));
                 return available.isPresent() || first(search).limit() <= reach;
             });
         }

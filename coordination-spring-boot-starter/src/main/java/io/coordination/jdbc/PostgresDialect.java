@@ -132,9 +132,8 @@ record PostgresDialect() implements Dialect {
 
     /** The statement computes the ids of the permits as {@link TableFormat} does, and only until it has found one. */
     @Override
-    public List<PermitSearch.Found> searchPermits(
-            JdbcOperations jdbc, TakeRules rules, List<PermitSearch.Start> searches) {
-        List<Claim> claims = searches.stream().map(PermitSearch.Start::claim).toList();
+    public List<FoundPermit> searchPermits(JdbcOperations jdbc, TakeRules rules, List<PermitClaim> searches) {
+        List<Claim> claims = searches.stream().map(PermitClaim::claim).toList();
         HexFormat hex = HexFormat.of();
         Sql search = new Sql(
                 SEARCH.formatted(
@@ -145,23 +144,20 @@ record PostgresDialect() implements Dialect {
                         Permit.SEPARATOR,
                         LeaseRow.RESERVATION,
                         LOCK_TIMEOUT),
-                texts(searches, start -> hex.formatHex(start.beginningOfId())),
-                texts(
-                        searches,
-                        start -> hex.formatHex(start.first().lock().key().getBytes(StandardCharsets.UTF_8))),
+                texts(searches, PermitClaim::beginningOfId),
+                texts(searches, each -> hex.formatHex(each.first().lock().key().getBytes(StandardCharsets.UTF_8))),
                 texts(claims, Claim::name),
                 texts(claims, Claim::key),
                 texts(claims, Claim::owner),
                 claims.stream().mapToLong(Claim::ticket).toArray(),
                 texts(claims, Claim::thread),
                 claims.stream().mapToLong(Claim::lease).toArray(),
-                searches.stream().mapToInt(start -> start.first().number()).toArray(),
-                searches.stream().mapToInt(start -> start.first().limit()).toArray());
+                searches.stream().mapToInt(each -> each.first().number()).toArray(),
+                searches.stream().mapToInt(each -> each.first().limit()).toArray());
         return query(
                 jdbc,
                 search,
-                (row, index) ->
-                        new PermitSearch.Found(row.getInt(1) - 1, row.getInt(2), row.getLong(3), row.getBoolean(4)));
+                (row, index) -> new FoundPermit(row.getInt(1) - 1, row.getInt(2), row.getLong(3), row.getBoolean(4)));
     }
 
     private static <T> String[] texts(List<T> items, Function<T, String> text) {

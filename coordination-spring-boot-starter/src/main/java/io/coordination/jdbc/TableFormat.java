@@ -75,9 +75,9 @@ record TableFormat(Dialect dialect, String application, Charset charset) {
         return HexFormat.of().formatHex(digest.digest(encode(texts)));
     }
 
-    /** The bytes with which the input of the digest begins, for all ids with this first text. */
-    byte[] beginningOfId(String first) {
-        return encode(afterApplication(application, List.of(first)));
+    /** The bytes with which the input of the digest begins, for all ids with this first text, in hexadecimal digits. */
+    String beginningOfId(String first) {
+        return HexFormat.of().formatHex(encode(afterApplication(application, List.of(first))));
     }
 
     private static byte[] encode(List<String> texts) {
