@@ -214,6 +214,7 @@ class ArchitectureTests {
             io.coordination.lock.DeadlockSearch
             io.coordination.lock.LockDeadlockException
             io.coordination.lock.LockSet
+            io.coordination.lock.LockSets
             io.coordination.lock.LongWaits
             io.coordination.lock.Permit
             io.coordination.lock.PermitStatus

@@ -37,9 +37,6 @@ final class AsyncGroupAcquisition {
             Map<Resource, Lease> held,
             TimeSource time,
             BiFunction<Resource, LockOptions, CompletableFuture<Lease>> single) {
-        if (locks.isPlainLock() && !held.containsKey(locks.resources().get(0))) {
-            return single.apply(locks.resources().get(0), locks.options().get(0));
-        }
         AsyncGroupAcquisition acquisition = new AsyncGroupAcquisition(locks, held, time, single);
         acquisition.result.whenComplete((lease, failure) -> acquisition.stop());
         acquisition.proceed();

@@ -16,9 +16,6 @@ final class BlockingGroupAcquisition {
     private BlockingGroupAcquisition() {}
 
     static Lease acquire(LockSet locks, TimeSource time, Acquirer single) throws InterruptedException {
-        if (locks.isPlainLock()) {
-            return single.acquire(locks.resources().get(0), locks.options().get(0));
-        }
         RunningBody waiting = new RunningBody();
         GroupAcquisition group = new GroupAcquisition(locks, Set.of(), time, waiting::interrupt);
         try {

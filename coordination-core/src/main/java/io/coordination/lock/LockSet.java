@@ -87,7 +87,7 @@ public final class LockSet {
         return options;
     }
 
-    /** Whether one lease can stand for the set. A permit cannot, because its lease does not name the requested resource. */
+    /** Whether the lease of any manager can stand for the set. That of a permit may not name the requested resource. */
     boolean isPlainLock() {
         return resources.size() == 1 && options.get(0).permits() == 1;
     }

@@ -156,7 +156,8 @@ final class PermitQueue {
     private void found(LeaseRequest request, Permit permit, AcquireAnswer.Granted granted, boolean isAwaited) {
         Waiter first = callers.queue.peek();
         if (isAwaited && first != null && mayHave(first, permit, request.lease())) {
-            out.adopt(request, granted, serve(first));
+            serve(first);
+            out.adopt(request, granted, first);
         } else {
             out.forward(request, granted);
         }
@@ -223,10 +224,9 @@ final class PermitQueue {
                 && caller.options.lease().equals(lease);
     }
 
-    private Waiter serve(Waiter first) {
+    private void serve(Waiter first) {
         remove(first);
         missed.clear();
-        return first;
     }
 
     private boolean remove(Waiter caller) {

@@ -6,6 +6,7 @@ import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LeaseState;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.LockSet;
+import io.coordination.lock.LockSets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -67,7 +68,7 @@ final class CallLease {
             throw new IllegalStateException("The operation " + operation.name() + " needs the lock " + lock
                     + ", but its executor has no lock manager. Give it one with OperationExecutorBuilder.locks.");
         }
-        Lease taken = manager.acquireAll(wanted);
+        Lease taken = LockSets.acquire(manager, wanted);
         held = taken;
         return taken;
     }

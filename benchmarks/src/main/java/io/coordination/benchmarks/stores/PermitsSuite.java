@@ -47,9 +47,7 @@ public final class PermitsSuite {
         }
 
         void work() throws InterruptedException {
-            if (workMillis > 0) {
-                Thread.sleep(workMillis);
-            }
+            TimeUnit.MILLISECONDS.sleep(workMillis);
         }
     }
 

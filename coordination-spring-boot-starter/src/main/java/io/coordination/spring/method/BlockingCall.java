@@ -7,6 +7,7 @@ import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockNotAcquiredException.Reason;
 import io.coordination.lock.LockSet;
+import io.coordination.lock.LockSets;
 import java.util.concurrent.CompletionStage;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ record BlockingCall(LockedMethod method, RunningTransaction transaction) impleme
         LockSet wanted = method.locksOf(invocation);
         Lease lease;
         try {
-            lease = method.locks().get().acquireAll(wanted);
+            lease = LockSets.acquire(method.locks().get(), wanted);
         } catch (InterruptedException interrupted) {
             throw CallInterruptedException.of("the lock " + wanted, method.method(), interrupted);
         } catch (LockNotAcquiredException refused) {

@@ -3,6 +3,7 @@ package io.coordination.spring.method;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockSet;
+import io.coordination.lock.LockSets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,7 @@ final class SubscriptionLease {
     /** Obtains the lease at subscription. Re-enters the resources that surrounding publishers hold. */
     Mono<Lease> acquire(LockSet wanted, DistributedLockManager locks, ContextView context) {
         return Mono.create(sink -> {
-            CompletableFuture<Lease> pending = locks.acquireAllAsync(wanted, LeaseContext.held(context));
+            CompletableFuture<Lease> pending = LockSets.acquireAsync(locks, wanted, LeaseContext.held(context));
             sink.onCancel(() -> pending.cancel(false));
             CompletableFuture<Lease> unused = pending.whenComplete((lease, failure) -> {
                 if (failure != null) {

@@ -8,6 +8,7 @@ import io.coordination.jdbc.CopiesOnAStore;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockDeadlockException;
 import io.coordination.lock.Resource;
+import io.coordination.spring.page.CoordinationPageEndpoint;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
@@ -51,6 +52,19 @@ class DeadlockDetectionTests {
 
             assertOneVictim(voters.instance("box-a"), voters.instance("box-b"));
         }
+    }
+
+    @Test
+    void thePageRemembersADeadlockThatWasBroken() {
+        ApplicationContext only =
+                copies.start("H2", List.of(Bank.class), "--management.endpoints.web.exposure.include=coordinationpage");
+
+        CompletableFuture.allOf(transfer(only, "1", "2"), transfer(only, "2", "1"))
+                .join();
+
+        assertThat(only.getBean(CoordinationPageEndpoint.class).overview(null))
+                .asString()
+                .containsPattern("A caller was refused account [12] to break a deadlock");
     }
 
     @Test

@@ -17,9 +17,17 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BrokenBarrierException;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -27,6 +35,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -78,6 +87,47 @@ class PermitsTests {
         assertThat(fourth).isNotDone();
         first.complete("done");
         assertThat(fourth).succeedsWithin(Duration.ofSeconds(20)).isEqualTo("acme");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"REDIS", "POSTGRESQL", "MARIADB"})
+    void aCrowdOnTwoCopiesUsesAllPermitsAndNoMore(String store) throws Exception {
+        assertLimitHolds(List.of(copies.start(store, List.of(Shop.class)), copies.start(store, List.of(Shop.class))));
+    }
+
+    @Test
+    void aCrowdOnThreeVotersUsesAllPermitsAndNoMore() throws Exception {
+        try (Instances voters = new Instances(Shop.class, WebApplicationType.NONE)) {
+            voters.startAll();
+            assertLimitHolds(Stream.of("box-a", "box-b", "box-c")
+                    .<ApplicationContext>map(voters::instance)
+                    .toList());
+        }
+    }
+
+    /** A caller leaves only together with two others, so all permits must be in use again and again. */
+    private static void assertLimitHolds(List<ApplicationContext> instances) throws Exception {
+        CyclicBarrier threeInside = new CyclicBarrier(3);
+        Set<Resource> held = ConcurrentHashMap.newKeySet();
+        LockOptions options = LockOptions.defaults().withPermits(3).withWaitAtMost(Duration.ofMinutes(1));
+        List<Callable<Integer>> calls = IntStream.range(0, 90)
+                .mapToObj(i -> instances.get(i % instances.size()).getBean(DistributedLockManager.class))
+                .<Callable<Integer>>map(locks -> () -> locks.call(Resource.named("crowd"), options, permit -> {
+                    assertThat(held.add(permit.resource())).isTrue();
+                    int inside = held.size();
+                    threeInside.await(1, TimeUnit.MINUTES);
+                    held.remove(permit.resource());
+                    return inside;
+                }))
+                .toList();
+        ExecutorService threads = Executors.newFixedThreadPool(12);
+        try {
+            for (Future<Integer> inside : threads.invokeAll(calls)) {
+                assertThat(inside.get()).isLessThanOrEqualTo(3);
+            }
+        } finally {
+            threads.shutdownNow();
+        }
     }
 
     @Test

@@ -79,7 +79,7 @@ final class Applications implements AutoCloseable {
         assertThat(events()).containsExactlyInAnyOrder("holds", "refused");
     }
 
-    /** Waits until each of these nodes has added so many rows to a table with the columns {@code id} and {@code node}. */
+    /** Waits until each of these nodes has added so many rows to a table that has an id and a node in each row. */
     void awaitRows(String table, int rows, String... nodes) {
         long last = number("select coalesce(max(id), 0) from " + table);
         for (String node : nodes) {
