@@ -48,7 +48,7 @@ record PostgresDialect() implements Dialect {
                     lateral (select case number when 0 then '' else '%5$s' || number end as suffix) as suffixes) as permit
                 left join lateral (
                   select owner = asked.owner or next_ticket <> 0 or others_wait <> 0 as needs_rules,
-                    owner = asked.owner or lease_until + case when next_ticket <> 0 or others_wait <> 0 then %6$d else 0 end <= %4$s as is_available
+                    owner = asked.owner or lease_until + case when next_ticket <> 0 or others_wait <> 0 then %6$s else 0 end <= %4$s as is_available
                   from %1$s where id = permit.id limit 1) as held on true
                 where held.is_available is not false limit 1) as found),
             taken as (

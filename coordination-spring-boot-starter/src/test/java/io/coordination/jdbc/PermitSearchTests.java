@@ -9,6 +9,7 @@ import io.coordination.lock.Permit;
 import io.coordination.lock.RenewAnswer;
 import io.coordination.lock.Resource;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -54,6 +55,17 @@ class PermitSearchTests {
             assertThat(under.store.renew(search.only(FIRST.plus(number)))).isInstanceOf(RenewAnswer.Renewed.class);
         }
         assertThat(under.wakeUps()).as("a search joins no queue").isEmpty();
+    }
+
+    @Test
+    void aSearchDoesNotDependOnTheDigitsOfTheLocale() throws Exception {
+        Locale before = Locale.getDefault(Locale.Category.FORMAT);
+        Locale.setDefault(Locale.Category.FORMAT, Locale.forLanguageTag("ar-EG"));
+        try {
+            assertThat(permit(under.store.acquire(search(FIRST.plus(7))))).isEqualTo(FIRST.plus(7));
+        } finally {
+            Locale.setDefault(Locale.Category.FORMAT, before);
+        }
     }
 
     @Test
