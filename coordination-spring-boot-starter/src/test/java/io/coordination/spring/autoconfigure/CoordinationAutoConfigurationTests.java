@@ -28,14 +28,12 @@ import io.coordination.spring.actuate.CoordinationNode;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.SpringApplication;
@@ -364,22 +362,28 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void noThreadOutlivesTheContextEvenIfALeaseIsNeverReleased() {
-        // Contexts that were closed before may have idle threads left
-        Set<Thread> older = coordinationThreads(Set.of());
-        context.withConfiguration(AutoConfigurations.of(LifecycleAutoConfiguration.class))
+        // Contexts that were closed before may still start threads. Those of this context inherit the group.
+        ThreadGroup group = new ThreadGroup("application");
+        Runnable application = () -> context.withConfiguration(AutoConfigurations.of(LifecycleAutoConfiguration.class))
                 .withPropertyValues("spring.lifecycle.timeout-per-shutdown-phase=20ms", "coordination.locks.lease=1s")
                 .run(started -> {
                     started.getBean(DistributedLockManager.class).acquire(SEAT);
-                    assertThat(coordinationThreads(older)).isNotEmpty();
+                    assertThat(coordinationThreads(group)).isNotEmpty();
                 });
 
-        await().until(() -> coordinationThreads(older).isEmpty());
+        CompletableFuture.runAsync(application, task -> new Thread(group, task).start())
+                .join();
+
+        await().untilAsserted(() -> assertThat(coordinationThreads(group)).isEmpty());
     }
 
-    private static Set<Thread> coordinationThreads(Set<Thread> except) {
+    /** A timer of the JDK starts the threads of the shutdown, so these are in another group. */
+    private static List<Thread> coordinationThreads(ThreadGroup group) {
         return Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().startsWith("coordination") && !except.contains(thread))
-                .collect(Collectors.toSet());
+                .filter(thread -> thread.getName().startsWith("coordination"))
+                .filter(thread -> group.equals(thread.getThreadGroup())
+                        || thread.getName().equals("coordination-shutdown"))
+                .toList();
     }
 
     static final class RecordingStore implements LeaseStore {
