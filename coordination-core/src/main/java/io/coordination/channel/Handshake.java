@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class Handshake {
 
     /** So many names fit into one field of a greeting. */
-    private static final int MOST_RECEIVERS = 31;
+    private static final int MAXIMUM_RECEIVERS = 31;
 
     private final LinkIdentity own;
     private final String node;
@@ -158,7 +158,7 @@ final class Handshake {
                     own.receivers().stream()
                             .map(Destination::name)
                             .sorted()
-                            .limit(MOST_RECEIVERS)
+                            .limit(MAXIMUM_RECEIVERS)
                             .collect(Collectors.joining(",")));
         }
         Route route = own.route();

@@ -26,11 +26,11 @@ import java.util.function.Consumer;
 final class DeadlockWire {
 
     /** A question or an answer is split into so many bodies at most. Further entries are left out. */
-    static final int MOST_BODIES = 4;
+    static final int MAXIMUM_BODIES = 4;
 
     private static final int QUESTION = 0;
     private static final int ANSWER = 1;
-    private static final int MOST_HOLDERS = 64;
+    private static final int MAXIMUM_HOLDERS = 64;
     private static final int LONGEST_THREAD = 128;
     private static final int LONGEST_ENTRY = 60 * 1024;
 
@@ -62,7 +62,7 @@ final class DeadlockWire {
                 continue;
             }
             if (bodies.isEmpty() || bodies.get(bodies.size() - 1).length() + trial.length() > Body.LONGEST) {
-                if (bodies.size() == MOST_BODIES) {
+                if (bodies.size() == MAXIMUM_BODIES) {
                     break;
                 }
                 WireWriter next = new WireWriter();
@@ -76,8 +76,8 @@ final class DeadlockWire {
 
     private static void writeHolds(WireWriter out, Map.Entry<Resource, List<Hold>> entry) {
         writeResource(out, entry.getKey());
-        List<Hold> holds = entry.getValue().stream().limit(MOST_HOLDERS).toList();
-        out.number(holds.size(), MOST_HOLDERS);
+        List<Hold> holds = entry.getValue().stream().limit(MAXIMUM_HOLDERS).toList();
+        out.number(holds.size(), MAXIMUM_HOLDERS);
         for (Hold hold : holds) {
             Wait wait = hold.holder();
             out.number(wait.number(), Long.MAX_VALUE);
@@ -130,7 +130,7 @@ final class DeadlockWire {
             while (hasMore()) {
                 Resource resource = resource();
                 List<Hold> ofResource = new ArrayList<>();
-                for (int left = count(MOST_HOLDERS, 1); left > 0; left--) {
+                for (int left = count(MAXIMUM_HOLDERS, 1); left > 0; left--) {
                     ofResource.add(new Hold(resource, waitOf(from)));
                 }
                 holds.put(resource, ofResource);

@@ -26,7 +26,7 @@ import java.util.Set;
 final class KnownHolds {
 
     /** A round asks for so many resources at most, first for those of the oldest waits. */
-    static final int MOST_RESOURCES = 4_096;
+    static final int MAXIMUM_RESOURCES = 4_096;
 
     /** An answer is forgotten so many rounds after its question. */
     static final int ROUNDS_KEPT = 6;
@@ -114,7 +114,7 @@ final class KnownHolds {
         Deque<Wait> left = new ArrayDeque<>(List.of(start));
         while (!left.isEmpty()) {
             for (Resource wanted : left.pop().wanted()) {
-                if (asked.size() < MOST_RESOURCES && asked.add(wanted)) {
+                if (asked.size() < MAXIMUM_RESOURCES && asked.add(wanted)) {
                     toAsk.add(wanted);
                     holdsOf(wanted).forEach(hold -> left.push(hold.holder()));
                 }

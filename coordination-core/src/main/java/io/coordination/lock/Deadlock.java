@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  */
 public record Deadlock(Wait victim, List<Hold> holds) {
 
-    private static final int MOST_SHOWN = 10;
+    private static final int MAXIMUM_SHOWN = 10;
 
     public Deadlock {
         holds = List.copyOf(holds);
@@ -67,7 +67,7 @@ public record Deadlock(Wait victim, List<Hold> holds) {
     /** For people; a long cycle is cut short. */
     @Override
     public String toString() {
-        String shown = holds.stream().limit(MOST_SHOWN).map(Hold::toString).collect(Collectors.joining("; "));
-        return holds.size() > MOST_SHOWN ? shown + "; and " + (holds.size() - MOST_SHOWN) + " more" : shown;
+        String shown = holds.stream().limit(MAXIMUM_SHOWN).map(Hold::toString).collect(Collectors.joining("; "));
+        return holds.size() > MAXIMUM_SHOWN ? shown + "; and " + (holds.size() - MAXIMUM_SHOWN) + " more" : shown;
     }
 }

@@ -30,6 +30,9 @@ final class PermitQueue {
 
     private static final long REQUEUE_INTERVAL = Duration.ofMillis(50).toNanos();
 
+    /** A refusal takes its reason from so many places. */
+    private static final int PLACES_SAMPLED = 16;
+
     /** The permits, as far as this process knows them. The methods are called within a step, and must not block. */
     interface View {
 
@@ -337,7 +340,7 @@ final class PermitQueue {
 
     private Refusal refusal(Waiter caller) {
         List<Refusal> answers = places.keySet().stream()
-                .limit(REQUEUED_AT_ONCE)
+                .limit(PLACES_SAMPLED)
                 .map(view::lastAnswer)
                 .filter(Objects::nonNull)
                 .toList();

@@ -12,10 +12,10 @@ final class Place extends Waiter {
 
     final Permit permit;
 
-    /** Of the caller for which it was made. Its lock may give it another ticket. */
+    /** The ticket of the caller that was first when this place was created. The place's own ticket may be replaced later. */
     final Ticket callersTicket;
 
-    /** Completes when the first attempt has not served it. */
+    /** Completes if the first attempt ends without a grant. */
     final CompletableFuture<Boolean> firstAnswer = new CompletableFuture<>();
 
     Place(Permit permit, Waiter caller, Moment now) {

@@ -58,14 +58,14 @@ class DeadlockWireTests {
 
     @Test
     void aLargeQuestionIsSplitAndCut() throws Exception {
-        List<Resource> all = longResources(KnownHolds.MOST_RESOURCES);
+        List<Resource> all = longResources(KnownHolds.MAXIMUM_RESOURCES);
         List<Body> bodies = DeadlockWire.write(new Question(1, all));
 
         List<Resource> read = new ArrayList<>();
         for (Body body : bodies) {
             read.addAll(((Question) DeadlockWire.read(SENDER, body)).resources());
         }
-        assertThat(bodies).hasSize(DeadlockWire.MOST_BODIES);
+        assertThat(bodies).hasSize(DeadlockWire.MAXIMUM_BODIES);
         assertThat(read).isEqualTo(all.subList(0, read.size()));
     }
 

@@ -67,7 +67,7 @@ class KnownHoldsTests {
                 .mapToObj(i -> waitOf("here", i, Resource.of("r", "" + i)))
                 .toList();
 
-        assertThat(known.beginRound(many)).hasSize(KnownHolds.MOST_RESOURCES);
+        assertThat(known.beginRound(many)).hasSize(KnownHolds.MAXIMUM_RESOURCES);
     }
 
     private void roundWith(Wait holderOfB) {

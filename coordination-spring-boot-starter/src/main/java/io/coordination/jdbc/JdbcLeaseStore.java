@@ -196,7 +196,9 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     }
 
     private List<AcquireAnswer> acquireAll(List<LeaseRequest> requests) {
-        return waking((jdbc, texts) -> new PermitSearch(protocol(jdbc), jdbc, texts).acquire(requests));
+        return requests.stream().allMatch(request -> request.permit() == null)
+                ? waking((jdbc, texts) -> protocol(jdbc).acquire(jdbc, requests, texts))
+                : waking((jdbc, texts) -> new PermitSearch(protocol(jdbc), jdbc, texts).acquire(requests));
     }
 
     private List<RenewAnswer> renewAll(List<LeaseRequest> requests) {

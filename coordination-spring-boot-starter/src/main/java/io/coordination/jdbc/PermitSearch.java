@@ -33,12 +33,8 @@ record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<String> wak
     private static final int FIRST_READ = 8;
 
     List<AcquireAnswer> acquire(List<LeaseRequest> requests) {
-        List<LeaseRequest> plain =
-                requests.stream().filter(request -> request.permit() == null).toList();
-        if (plain.size() == requests.size()) {
-            return protocol.acquire(jdbc, requests, wakeUps);
-        }
-        Map<LeaseRequest, AcquireAnswer> answers = take(plain);
+        Map<LeaseRequest, AcquireAnswer> answers = take(
+                requests.stream().filter(request -> request.permit() == null).toList());
         for (int attempt = 0; attempt < ATTEMPTS && answers.size() < requests.size(); attempt++) {
             search(
                     requests.stream()
@@ -47,9 +43,9 @@ record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<String> wak
                     answers);
         }
         // The manager goes on with other permits
-        AcquireAnswer unlucky = new AcquireAnswer.Busy(Duration.ZERO, null);
+        AcquireAnswer outOfAttempts = new AcquireAnswer.Busy(Duration.ZERO, null);
         return requests.stream()
-                .map(request -> answers.getOrDefault(request, unlucky))
+                .map(request -> answers.getOrDefault(request, outOfAttempts))
                 .toList();
     }
 

@@ -47,7 +47,8 @@ class OtherInstancePermitsTests {
     }
 
     @Test
-    void aWaiterGetsAPermitAfterTheLastDeed(DistributedLockManager locks, OtherInstance other) throws Exception {
+    void aWaiterGetsAPermitAfterTheOtherInstanceHasFinished(DistributedLockManager locks, OtherInstance other)
+            throws Exception {
         AtomicInteger exports = new AtomicInteger();
         other.holds("exports", "acme").untilAsked(exports::incrementAndGet);
 
