@@ -1,0 +1,24 @@
+package io.coordination.durable;
+
+import io.coordination.causal.MessageId;
+import io.coordination.channel.Body;
+import java.time.Instant;
+
+/**
+ * A message of a durable topic that a listener has failed to handle. It stays in the database until it is redelivered or discarded.
+ *
+ * @param id identifies this dead letter
+ * @param node the id of the instance on which the last attempt failed
+ * @param attempts how often the listener was called; 0 if the payload or its key could not be read
+ * @param error the type and the message of the last exception, which may contain data of users
+ */
+public record StoredDeadLetter(
+        String id,
+        String topic,
+        String listener,
+        String node,
+        MessageId message,
+        Body payload,
+        int attempts,
+        String error,
+        Instant failedAt) {}
