@@ -10,12 +10,13 @@ import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A payload with data for the receivers. Most messages have no envelope on the wire.
+ * A payload with data for the receivers. Most messages have no envelope on the wire. A subscriber of this type passes messages
+ * on: it gets each one unread, and observers do not hear that it has handled it.
  *
  * @param id of a durable message, which stays the same when another process sends it; otherwise that of the message
  * @param request of a process that wants to be given a dead letter again; null if the message is for everybody
  */
-record Envelope(MessageId id, Body payload, @Nullable String request) {
+public record Envelope(MessageId id, Body payload, @Nullable String request) {
 
     /** Leaves room for the envelope. */
     static final int LARGEST_PAYLOAD = MessageSettings.LARGEST_PAYLOAD - 512;
@@ -35,8 +36,13 @@ record Envelope(MessageId id, Body payload, @Nullable String request) {
         return new ProcessId(process.nodeId(), process.incarnation() | OUTBOX);
     }
 
-    /** The opposite of {@link #sender}. Returns the same if the messages are not durable. */
-    static ProcessId process(ProcessId sender) {
+    /** {@return whether an outbox has given this id} */
+    public static boolean isDurable(MessageId id) {
+        return (id.sender().incarnation() & OUTBOX) != 0;
+    }
+
+    /** {@return the process behind the sender in the id of a message} */
+    public static ProcessId process(ProcessId sender) {
         return new ProcessId(sender.nodeId(), sender.incarnation() & ~OUTBOX);
     }
 

@@ -40,6 +40,7 @@ record HandlerCall(
         Published message = unhandled.published;
         MessageId id = message.id();
         Envelope envelope = new Envelope(id, message.payload(), null);
+        boolean isPassedOn = subscriber.type() == Envelope.class;
         T payload;
         try {
             envelope = Envelope.open(message, subscriber.type());
@@ -47,7 +48,7 @@ record HandlerCall(
                 return true;
             }
             @SuppressWarnings("unchecked") // The codec returns what the subscriber has declared
-            T read = (T) payloads.read(envelope.payload(), subscriber.type());
+            T read = (T) (isPassedOn ? envelope : payloads.read(envelope.payload(), subscriber.type()));
             payload = read;
         } catch (Throwable unreadable) {
             giveUp(subscriber, message, envelope, 0, unreadable, watch);
@@ -59,7 +60,9 @@ record HandlerCall(
         Throwable failure = handle(subscriber, received, envelope.id());
         Duration took = watch.lap();
         if (failure == null) {
-            observers.tell(observer -> observer.handled(subscriber.name(), id, took));
+            if (!isPassedOn) {
+                observers.tell(observer -> observer.handled(subscriber.name(), id, took));
+            }
             return true;
         }
         observers.tell(observer -> observer.failed(subscriber.name(), id, attempt, took, failure));

@@ -9,12 +9,15 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the latest dead letters of this process in memory, and gives them to their subscribers again.
+ * Keeps the latest dead letters of this process in memory, and gives them to their subscribers again. Those of durable topics are
+ * stored, and it gives access to them too.
  *
- * <p>Threads: any. Blocking: {@link #giveAgain} as {@link CrossInstanceSynchronizer#publish}.
+ * <p>Threads: any. Blocking: {@link #giveAgain} as {@link CrossInstanceSynchronizer#publish}. With durable topics, it and
+ * {@link #letters} ask the database.
  */
 public final class KeptDeadLetters {
 
@@ -28,6 +31,18 @@ public final class KeptDeadLetters {
 
     private final AtomicLong lastRequest = new AtomicLong();
     private volatile @Nullable CrossInstanceSynchronizer messages;
+    private volatile @Nullable Stored stored;
+
+    /** The dead letters in a database. */
+    public interface Stored {
+
+        /** {@return the oldest letters of all instances} */
+        List<DeadLetter> letters();
+
+        /** {@return as {@link KeptDeadLetters#giveAgain}; null if the letter belongs elsewhere} */
+        @Nullable
+        CompletionStage<MessageId> giveAgain(DeadLetter letter);
+    }
 
     /** Keeps so many letters at most. To be given to a {@link SynchronizerBuilder}. */
     public KeptDeadLetters(int most) {
@@ -37,8 +52,21 @@ public final class KeptDeadLetters {
         this.most = most;
     }
 
-    /** {@return the letters that are kept, the oldest first} */
+    /** Lists these letters too, and lets them be given again. */
+    public void include(Stored value) {
+        stored = value;
+    }
+
+    /** {@return the stored letters, then those in memory; of each the oldest first} */
     public List<DeadLetter> letters() {
+        Stored source = stored;
+        return source == null
+                ? inMemory()
+                : Stream.concat(source.letters().stream(), inMemory().stream()).toList();
+    }
+
+    /** {@return the letters in memory, the oldest first} */
+    public List<DeadLetter> inMemory() {
         synchronized (letters) {
             return List.copyOf(letters);
         }
@@ -52,6 +80,13 @@ public final class KeptDeadLetters {
      * @throws IllegalStateException if this process does not have the subscriber
      */
     public CompletionStage<MessageId> giveAgain(DeadLetter letter) {
+        Stored source = stored;
+        CompletionStage<MessageId> redelivered =
+                source == null || inMemory().contains(letter) ? null : source.giveAgain(letter);
+        return redelivered != null ? redelivered : publishAgain(letter);
+    }
+
+    private CompletionStage<MessageId> publishAgain(DeadLetter letter) {
         CrossInstanceSynchronizer target = messages;
         if (target == null
                 || target.status().subscribers().stream()

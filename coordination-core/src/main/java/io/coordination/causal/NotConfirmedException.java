@@ -9,7 +9,8 @@ public final class NotConfirmedException extends CoordinationException {
 
     private final transient MessageId message;
 
-    NotConfirmedException(MessageId message, String problem) {
+    /** Takes the rest of a sentence that begins with the message. */
+    public NotConfirmedException(MessageId message, String problem) {
         super("The message " + message + " " + problem, null);
         this.message = message;
     }

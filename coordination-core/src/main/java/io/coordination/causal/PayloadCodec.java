@@ -3,6 +3,8 @@ package io.coordination.causal;
 import io.coordination.channel.Body;
 import java.lang.reflect.Type;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -36,5 +38,16 @@ public interface PayloadCodec {
      */
     default @Nullable Predicate<Body> otherKind(Type declared, Type other) {
         return null;
+    }
+
+    /** {@return a test for payloads that are not of the declared type, but of another one of its topic} */
+    default Predicate<Body> otherKinds(Type declared, List<Type> ofTopic) {
+        List<Type> unread = List.of(Body.class, Envelope.class);
+        return ofTopic.stream()
+                .filter(other -> !other.equals(declared) && !unread.contains(other) && !unread.contains(declared))
+                .map(other -> otherKind(declared, other))
+                .filter(Objects::nonNull)
+                .reduce(Predicate::or)
+                .orElse(payload -> false);
     }
 }

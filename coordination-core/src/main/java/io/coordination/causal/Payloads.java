@@ -3,9 +3,6 @@ package io.coordination.causal;
 import io.coordination.causal.MessageRefusedException.Reason;
 import io.coordination.channel.Body;
 import java.lang.reflect.Type;
-import java.util.List;
-import java.util.Objects;
-import java.util.function.Predicate;
 
 /** Writes and reads payloads. A {@link Body} travels as it is: messages of this library do not depend on the codec of the application. */
 record Payloads(PayloadCodec codec, Refusals refusals) {
@@ -39,15 +36,5 @@ record Payloads(PayloadCodec codec, Refusals refusals) {
 
     Object read(Body body, Type type) throws Exception {
         return type == Body.class ? body : codec.read(body.array(), body.offset(), body.length(), type);
-    }
-
-    /** Returns a test for payloads that are not of the declared type, but of another one of its topic. */
-    Predicate<Body> otherKinds(Type declared, List<Type> ofTopic) {
-        return ofTopic.stream()
-                .filter(other -> !other.equals(declared) && other != Body.class && declared != Body.class)
-                .map(other -> codec.otherKind(declared, other))
-                .filter(Objects::nonNull)
-                .reduce(Predicate::or)
-                .orElse(payload -> false);
     }
 }

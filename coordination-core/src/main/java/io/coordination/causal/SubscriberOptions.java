@@ -25,6 +25,8 @@ public record SubscriberOptions(
     /** The highest {@link #concurrency}. */
     public static final int MOST_AT_ONCE = 1_024;
 
+    private static final int MAXIMUM_DOUBLINGS = 20;
+
     private static final SubscriberOptions DEFAULTS =
             new SubscriberOptions(1, 5, Duration.ofMillis(100), Duration.ofSeconds(10), Duration.ofSeconds(30), null);
 
@@ -64,6 +66,14 @@ public record SubscriberOptions(
 
     public SubscriberOptions withInbox(Inbox value) {
         return new SubscriberOptions(concurrency, attempts, firstBackoff, longestBackoff, timeout, value);
+    }
+
+    /** {@return the pause before the next attempt} The number of failures is at least 1. */
+    public Duration pauseAfter(int failures) {
+        long doubled = 1L << Math.min(failures - 1, MAXIMUM_DOUBLINGS);
+        return firstBackoff.compareTo(longestBackoff.dividedBy(doubled)) > 0
+                ? longestBackoff
+                : firstBackoff.multipliedBy(doubled);
     }
 
     private static void requirePositive(Duration value, String name) {

@@ -5,7 +5,6 @@ import io.coordination.causal.MessagesStatus.SubscriberProgress;
 import io.coordination.channel.Body;
 import io.coordination.runtime.RunningBody;
 import io.coordination.time.Alarm;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -32,7 +31,6 @@ final class SubscriberQueue {
     private static final long TELL_NANOS = 10_000_000;
 
     private static final long REST_NANOS = 1_000_000_000;
-    private static final int MOST_DOUBLINGS = 20;
 
     final Subscriber<?> subscriber;
     final List<Batch> running = new ArrayList<>();
@@ -283,10 +281,7 @@ final class SubscriberQueue {
         }
 
         void failed(SubscriberOptions options, long now) {
-            long doubled = 1L << Math.min(failures++, MOST_DOUBLINGS);
-            Duration longest = options.longestBackoff();
-            boolean isLongest = options.firstBackoff().compareTo(longest.dividedBy(doubled)) > 0;
-            againAt = now + (isLongest ? longest : options.firstBackoff().multipliedBy(doubled)).toNanos();
+            againAt = now + options.pauseAfter(++failures).toNanos();
         }
     }
 

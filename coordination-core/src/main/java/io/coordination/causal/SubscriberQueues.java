@@ -63,7 +63,7 @@ final class SubscriberQueues {
         List<SubscriberQueue> queues = byTopic.getOrDefault(topic, List.of());
         List<Type> types =
                 queues.stream().map(queue -> queue.subscriber.type()).distinct().toList();
-        queues.forEach(queue -> queue.otherKinds = call.payloads().otherKinds(queue.subscriber.type(), types));
+        queues.forEach(queue -> queue.otherKinds = call.payloads().codec().otherKinds(queue.subscriber.type(), types));
     }
 
     /** The messages that wait for the subscriber count as handled. */

@@ -20,9 +20,9 @@ import org.springframework.core.annotation.AliasFor;
  *
  * <p>Returning acknowledges the message. If the method throws, it gets the message again after a pause, and messages that depend on it wait; after {@link
  * #attempts()} it becomes a dead letter. A message may be given again after the method has done its work, if the process ends before that is known:
- * the method must be idempotent, or be {@link #exactlyOnce()}.
+ * the method must be idempotent, or run {@link #oncePerApplication()}.
  *
- * <p>Each instance is given each message. Calls pass through the proxy of the bean, so that {@code @Transactional} and {@link WithLock} work. The
+ * <p>Each instance is given each message, unless the listener runs once per application. Calls pass through the proxy of the bean, so that {@code @Transactional} and {@link WithLock} work. The
  * bean is looked up for each message: a lazy one is created by the first.
  *
  * <p>An annotation that cannot work (a private or static method, other parameters, a result, a wrong duration, two listeners of one name) stops the
@@ -60,8 +60,21 @@ public @interface CausalListener {
     String timeout() default "30s";
 
     /**
-     * {@return whether the method runs in one transaction with the record that it has handled the message, so that it does so once, however often
-     * this instance is killed and started again} Needs a database; see {@link io.coordination.jdbc.JdbcInbox} for what that includes.
+     * {@return whether each instance handles each message once, however often it is killed and started again under the same node id} The method runs in one
+     * transaction with the record of handling. Three instances still handle a message three times: see {@link #oncePerApplication()}. Needs a database; see
+     * {@link io.coordination.jdbc.JdbcInbox} for what that includes.
      */
     boolean exactlyOnce() default false;
+
+    /**
+     * {@return whether one instance handles each message, once for the whole application} The method runs in one transaction with the record of handling. The
+     * topic must be durable. Unless they are set, {@link #concurrency()} is 4 on each instance, and 35 {@link #attempts()} take about 15 minutes.
+     */
+    boolean oncePerApplication() default false;
+
+    /**
+     * {@return a SpEL expression over the parameters, such as {@code #order.id}} Only with {@link #oncePerApplication()}. Messages with the same key are handled
+     * one at a time, in commit order. Without a key, any message may overtake any other.
+     */
+    String key() default "";
 }

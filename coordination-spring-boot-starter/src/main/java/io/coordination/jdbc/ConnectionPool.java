@@ -106,12 +106,12 @@ final class ConnectionPool implements AutoCloseable {
         try {
             if (!permits.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw new SQLTransientConnectionException(
-                        "All connections of the locks have waited for the database for " + timeout.toMillis() + " ms.");
+                        "All connections of the starter have waited for the database for " + timeout.toMillis() + " ms.");
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new SQLTransientConnectionException(
-                    "Interrupted while waiting for a connection of the locks.", interrupted);
+                    "Interrupted while waiting for a connection of the starter.", interrupted);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.coordination.jdbc;
 
+import java.util.function.Function;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;
@@ -54,8 +55,8 @@ record ConnectionRecipe(
         };
     }
 
-    /** The connection commits each statement, whatever the pool's do. */
-    Connection open() throws SQLException {
+    /** The connection commits each statement, whatever the pool's do. It runs one further statement first, unless that is null. */
+    Connection open(Function<Dialect, @Nullable String> setUp) throws SQLException {
         Connection connection = driver.run();
         try {
             NetworkTimeout.set(connection, SET_UP_TIMEOUT_MILLIS);
@@ -66,9 +67,8 @@ record ConnectionRecipe(
             if (schema != null) {
                 connection.setSchema(schema);
             }
-            for (String sql : Stream.concat(
-                            initSql.stream(),
-                            Stream.ofNullable(Dialect.of(connection).shortLockTimeout()))
+            Dialect dialect = Dialect.of(connection);
+            for (String sql : Stream.concat(initSql.stream(), Stream.concat(Stream.ofNullable(dialect.shortLockTimeout()), Stream.ofNullable(setUp.apply(dialect))))
                     .toList()) {
                 try (Statement statement = connection.createStatement()) {
                     statement.execute(sql);

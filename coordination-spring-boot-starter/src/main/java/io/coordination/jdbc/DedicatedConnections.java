@@ -1,5 +1,7 @@
 package io.coordination.jdbc;
 
+import java.util.function.Consumer;
+import java.util.function.Function;
 import io.coordination.jdbc.ConnectionPool.Purpose;
 import io.coordination.jdbc.ConnectionPool.Work;
 import java.sql.Connection;
@@ -39,6 +41,8 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
 
     private final DataSource application;
     private final String table;
+    private final Function<Dialect, @Nullable String> setUp;
+    private final Consumer<String> usesPool;
     private final ConnectionPool pool = new ConnectionPool(this::open, IDLE_TIMEOUT);
     private final ReentrantLock checking = new ReentrantLock();
     private final AtomicBoolean hasWarned = new AtomicBoolean();
@@ -47,8 +51,23 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
 
     /** Opens nothing yet. */
     public DedicatedConnections(DataSource application, LockTable table) {
+        this(application, table.name(), dialect -> null, reason -> log.warn(
+                "Locks cannot open connections of their own, and use the pool of the application: {}. While that pool is exhausted, no lock is granted"
+                        + " or renewed. Give the locks a DataSource of their own, and name it in coordination.jdbc.data-source.",
+                reason));
+    }
+
+    private DedicatedConnections(DataSource application, String table, Function<Dialect, @Nullable String> setUp, Consumer<String> usesPool) {
         this.application = KnownDataSources.outsideOfTransactions(application);
-        this.table = table.name();
+        this.table = table;
+        this.setUp = setUp;
+        this.usesPool = usesPool;
+    }
+
+    /** Connections for durable topics, whose work a full pool only delays. */
+    static DedicatedConnections forMessages(DataSource application, OutboxTable table) {
+        return new DedicatedConnections(application, table.name(), Dialect::idleTransactionTimeout,
+                reason -> log.info("Durable topics cannot open connections of their own, and use the pool of the application: {}.", reason));
     }
 
     /** Opens a connection that the caller may keep. If that is impossible, it comes from the application's pool. */
@@ -92,7 +111,7 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
                 throw new SQLException(
                         "the settings of a " + application.getClass().getName() + " are unknown");
             }
-            return recipe.open();
+            return recipe.open(setUp);
         } catch (SQLException failure) {
             throw failure;
         } catch (Exception | LinkageError unreadable) {
@@ -137,10 +156,7 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
         checkAt = System.nanoTime() + RETRY_AFTER;
         isUsable = false;
         if (hasWarned.compareAndSet(false, true)) {
-            log.warn(
-                    "Locks cannot open connections of their own, and use the pool of the application: {}. While that pool is exhausted, no lock is granted"
-                            + " or renewed. Give the locks a DataSource of their own, and name it in coordination.jdbc.data-source.",
-                    reason);
+            usesPool.accept(reason);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.coordination.jdbc;
 
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -133,7 +135,71 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Other
         return jdbc.query(sql.text(), mapper, sql.values());
     }
 
+    // ---- durable topics
+
+    /** The time of a statement, which is the same for all its rows. */
+    default Sql statementTime() {
+        return new Sql(now());
+    }
+
+    /** Whether several statements can be sent as one. */
+    default boolean canPipeline(JdbcOperations jdbc) {
+        return false;
+    }
+
+    /** Statements that go before short ones of ours, and last until their commit. */
+    default List<String> settings(Commit commit) {
+        return List.of();
+    }
+
+    /** Begins a short transaction on a connection that commits each statement. */
+    default List<String> begin(Commit commit) {
+        return List.of("begin");
+    }
+
+    /** Begins a transaction that may read many rows, without locking them. */
+    default List<String> beginBulk() {
+        return List.of("begin");
+    }
+
+    /** Makes the server end an idle transaction of a connection that only we use; null if {@link #begin} sees to that, or nothing can. */
+    default @Nullable String idleTransactionTimeout() {
+        return null;
+    }
+
+    /** The place of a column's value among texts, from 1. */
+    default Sql placeIn(String column, List<String> texts) {
+        return new Sql("case " + column + " ")
+                .addEach(IntStream.range(0, texts.size()).boxed().toList(), " ", i -> new Sql("when ? then " + (i + 1), texts.get(i)))
+                .add(" end");
+    }
+
+    /** The rows of an insert. Their values are of the types {@link String} and {@link Long}. */
+    default Sql rows(List<List<Object>> rows) {
+        return new Sql("values ").addEach(rows, ", ", row -> new Sql("(?" + ", ?".repeat(row.size() - 1) + ")", row.toArray()));
+    }
+
+    /** The results of a query for each of several texts. */
+    default Sql forEach(List<String> texts, UnaryOperator<Sql> query) {
+        return new Sql("").addEach(texts, " union all ", text -> new Sql("(").add(query.apply(new Sql("?", text))).add(")"));
+    }
+
+    /** Joins one row of a large table to each row so far, through an index. */
+    default Sql lookUp(String table, String alias, Sql condition) {
+        return new Sql("left join " + table + " " + alias + " on ").add(condition).add(" where " + alias + ".id is not null");
+    }
+
     // ---- the caller's transaction
+
+    /** Whether a transaction refuses all statements after one has failed. */
+    default boolean failsAfterAnError() {
+        return false;
+    }
+
+    /** Changes rows by their keys, with a plan for the present size of the table. Returns their number. */
+    default int updateInCallersTransaction(JdbcOperations jdbc, Sql sql) {
+        return jdbc.update(sql.text(), sql.values());
+    }
 
     /** The end of an insert that writes no row if its key exists; empty if the database goes on after the error instead. */
     default String unlessPresent() {

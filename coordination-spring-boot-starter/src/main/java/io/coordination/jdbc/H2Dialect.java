@@ -1,5 +1,7 @@
 package io.coordination.jdbc;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.springframework.jdbc.core.JdbcOperations;
 
@@ -15,6 +17,12 @@ record H2Dialect() implements Dialect {
     @Override
     public String now() {
         return "datediff(microsecond, timestamp '1970-01-01 00:00:00', current_timestamp at time zone 'UTC')";
+    }
+
+    /** The time of H2 stands still during a transaction. H2 usually runs in this JVM, or on its machine. */
+    @Override
+    public Sql statementTime() {
+        return new Sql("cast(? as bigint)", ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()));
     }
 
     @Override

@@ -88,7 +88,7 @@ public final class JdbcInbox implements Inbox {
                         message.number(),
                         "The message " + message + " cannot be taken once by \"" + subscriber + "\"");
                 if (isNew) {
-                    run(handling);
+                    HandlingFailedException.run(handling);
                     ensureKept(here, key, message, subscriber);
                 }
                 return isNew;
@@ -144,26 +144,4 @@ public final class JdbcInbox implements Inbox {
                 refusal);
     }
 
-    private static void run(Handling handling) {
-        try {
-            handling.run();
-        } catch (RuntimeException e) {
-            throw e;
-        } catch (Exception e) {
-            throw new HandlingFailedException(e);
-        }
-    }
-
-    /** Carries a checked exception of the handler out of the transaction, and ends that. */
-    private static final class HandlingFailedException extends RuntimeException {
-
-        private static final long serialVersionUID = 1L;
-
-        final Exception failure;
-
-        HandlingFailedException(Exception failure) {
-            super(failure);
-            this.failure = failure;
-        }
-    }
 }

@@ -1,5 +1,8 @@
 package io.coordination.jdbc;
 
+import java.util.HashMap;
+import java.util.HashSet;
+import org.springframework.jdbc.core.JdbcTemplate;
 import io.coordination.ProcessId;
 import io.coordination.causal.MessageId;
 import io.coordination.causal.Outbox;
@@ -10,14 +13,12 @@ import io.coordination.time.TimeSource;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -36,22 +37,39 @@ public final class JdbcOutbox implements Outbox {
     /** For the statements outside of the caller's transaction. */
     private static final Duration NETWORK_TIMEOUT = Duration.ofSeconds(15);
 
-    private final CallersTransaction transaction;
+    final CallersTransaction transaction;
+    final OutboxTable table;
+    final OutboxKeys keys;
+
     private final OwnConnections own;
-    private final OutboxTable table;
     private final TimeSource clock = new SystemTimeSource();
     private final HybridClock order = new HybridClock();
     private volatile long size;
 
-    /** An outbox in the data source on which the transactions begin that publish. */
+    /** An outbox in the data source of the publishing transactions. It takes over the messages of every cluster. */
     public JdbcOutbox(DataSource dataSource, OutboxTable table) {
+        this(dataSource, table, "");
+    }
+
+    /** An outbox that takes over only the messages of its cluster, and those that name none. */
+    public JdbcOutbox(DataSource dataSource, OutboxTable table, String cluster) {
         this.transaction = new CallersTransaction(dataSource);
         this.own = new OwnConnections(dataSource, NETWORK_TIMEOUT);
         this.table = table;
+        this.keys = new OutboxKeys(cluster);
     }
 
     @Override
     public Row add(ProcessId owner, String topic, Body payload) {
+        boolean unusedPlace = requireWritable(topic);
+        Row row = new Row(keys.unlogged(), owner, null, topic, payload);
+        Sql insert = insert(row, nextTime());
+        int unused = explained(() -> transaction.run(jdbc -> jdbc.update(insert.text(), insert.values())));
+        return row;
+    }
+
+    /** Returns whether the calling thread has a transaction, and throws if that cannot write here. */
+    boolean requireWritable(String topic) {
         boolean isInside = transaction.isActive();
         if (!isInside && transaction.isAnyActive()) {
             throw refusal(topic, "the active transaction is not one of the outbox's data source");
@@ -59,14 +77,25 @@ public final class JdbcOutbox implements Outbox {
         if (isInside && TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
             throw refusal(topic, "the active transaction is read-only");
         }
-        Row row = new Row(UUID.randomUUID().toString(), owner, null, topic, payload);
-        String sql = "insert into " + table.name()
-                + " (id, application, owner, written_at, topic, payload) values (?, ?, ?, ?, ?, ?)";
-        long writtenAt = order.next(clock.now().micros());
-        String text = Base64.getEncoder().encodeToString(payload.bytes());
-        int unused = explained(() -> transaction.run(
-                jdbc -> jdbc.update(sql, row.key(), table.application(), owner.toString(), writtenAt, topic, text)));
-        return row;
+        return isInside;
+    }
+
+    /** Rises with each call. */
+    long nextTime() {
+        return order.next(clock.now().micros());
+    }
+
+    Sql insert(Row row, long writtenAt) {
+        return new Sql("insert into " + table.name() + " (id, application, owner, written_at, topic, payload) values (?, ?, ?, ?, ?, ?)",
+                row.key(), table.application(), row.owner().toString(), writtenAt, row.topic(), encode(row.payload()));
+    }
+
+    static String encode(Body payload) {
+        return Base64.getEncoder().encodeToString(payload.bytes());
+    }
+
+    static Body decode(String payload) {
+        return Body.of(Base64.getDecoder().decode(payload));
     }
 
     @Override
@@ -74,21 +103,35 @@ public final class JdbcOutbox implements Outbox {
         // The former owner may still run, and have numbered a message since it was read
         String claim = "update " + table.name() + " set owner = ?, sender = ?, message_number = ?"
                 + " where id = ? and owner = ? and coalesce(message_number, 0) = ?";
-        // An earlier attempt may have been committed although the connection broke
-        String claimed =
-                "select id from " + table.name() + " where owner = ? and sender = ? and message_number = ? and id = ?";
         List<Object[]> values = IntStream.range(0, messages.size())
                 .mapToObj(i -> values(messages.get(i), owner, ids.get(i)))
                 .toList();
         return explained(() -> own.runInTransaction(jdbc -> {
             int[] changed = jdbc.batchUpdate(claim, values);
-            return IntStream.range(0, changed.length)
-                    .filter(i -> changed[i] != 0
-                            || !jdbc.queryForList(claimed, String.class, Arrays.copyOf(values.get(i), 4))
-                                    .isEmpty())
-                    .mapToObj(i -> messages.get(i).key())
-                    .collect(Collectors.toSet());
+            Set<String> claimed = new HashSet<>();
+            Map<String, MessageId> unsure = new HashMap<>();
+            for (int i = 0; i < messages.size(); i++) {
+                if (changed[i] > 0) {
+                    claimed.add(messages.get(i).key());
+                } else {
+                    // A driver may report no counts for a batch, and an earlier attempt may have been committed unnoticed
+                    unsure.put(messages.get(i).key(), ids.get(i));
+                }
+            }
+            claimed.addAll(unsure.isEmpty() ? List.of() : withIds(jdbc, owner, unsure));
+            return claimed;
         }));
+    }
+
+    /** Returns the keys of the rows that have this owner and these ids. */
+    private List<String> withIds(JdbcTemplate jdbc, ProcessId owner, Map<String, MessageId> ids) {
+        Sql sql = new Sql("select id, sender, message_number from " + table.name() + " where owner = ? and sender is not null and ", owner.toString())
+                .add(Dialect.of(jdbc).in("id", List.copyOf(ids.keySet())));
+        return jdbc.query(sql.text(), (row, number) -> Map.entry(row.getString(1), new MessageId(ProcessId.parse(row.getString(2)), row.getLong(3))), sql.values())
+                .stream()
+                .filter(ids.entrySet()::contains)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private static Object[] values(Row message, ProcessId owner, MessageId id) {
@@ -104,20 +147,19 @@ public final class JdbcOutbox implements Outbox {
     }
 
     @Override
-    public void remove(Collection<String> keys) {
+    public void remove(Collection<String> handled) {
         String sql = "delete from " + table.name() + " where id = ?";
-        List<Object[]> values = keys.stream().map(key -> new Object[] {key}).toList();
+        List<Object[]> values = handled.stream().map(key -> new Object[] {key}).toList();
         int[] unused = explained(() -> own.runInTransaction(jdbc -> jdbc.batchUpdate(sql, values)));
     }
 
     @Override
     public Map<ProcessId, Long> owners() {
-        String sql = "select owner, min(written_at), count(*) from " + table.name()
-                + " where application = ? group by owner";
+        Sql sql = new Sql("select owner, min(written_at), count(*) from " + table.name() + " where application = ? and ", table.application()).add(keys.isOwn()).add(" group by owner");
         List<Owner> owners = explained(() -> own.run(jdbc -> jdbc.query(
-                sql,
+                sql.text(),
                 (row, number) -> new Owner(ProcessId.parse(row.getString(1)), row.getLong(2), row.getLong(3)),
-                table.application())));
+                sql.values())));
         size = owners.stream().mapToLong(Owner::messages).sum();
         return owners.stream().collect(Collectors.toMap(Owner::process, Owner::oldest));
     }
@@ -155,7 +197,7 @@ public final class JdbcOutbox implements Outbox {
                 owner,
                 sender == null ? null : new MessageId(ProcessId.parse(sender), row.getLong(3)),
                 row.getString(4),
-                Body.of(Base64.getDecoder().decode(row.getString(5))));
+                decode(row.getString(5)));
     }
 
     private static IllegalStateException refusal(String topic, String reason) {
@@ -163,7 +205,7 @@ public final class JdbcOutbox implements Outbox {
                 + reason + ". Publish it in a transaction that writes there, or in none.");
     }
 
-    private <T> T explained(Supplier<@Nullable T> statements) {
+    <T> T explained(Supplier<@Nullable T> statements) {
         try {
             return Objects.requireNonNull(statements.get());
         } catch (DataAccessException e) {

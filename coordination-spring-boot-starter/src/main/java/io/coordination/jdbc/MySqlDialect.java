@@ -99,6 +99,27 @@ record MySqlDialect() implements Dialect {
         return "delete " + table + " from " + byId(table);
     }
 
+    @Override
+    public List<String> beginBulk() {
+        return List.of("set transaction isolation level read committed", "begin");
+    }
+
+    /** Only MariaDB reads the comment. MySQL can only end any idle connection, which our pool does sooner. */
+    @Override
+    public String idleTransactionTimeout() {
+        return "set session wait_timeout = 90 /*M! , idle_transaction_timeout = 5 */";
+    }
+
+    @Override
+    public Sql placeIn(String column, List<String> texts) {
+        return new Sql("field(" + column + ", ?".repeat(texts.size()) + ")", texts.toArray());
+    }
+
+    @Override
+    public Sql lookUp(String table, String alias, Sql condition) {
+        return new Sql("straight_join " + table + " " + alias + " on ").add(condition);
+    }
+
     /** An update of a missing row would lock the gap, and two transactions that then insert there would block each other. */
     @Override
     public boolean raise(JdbcOperations jdbc, Mark mark) {

@@ -1,5 +1,9 @@
 package io.coordination.jdbc;
 
+import java.sql.Connection;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import io.coordination.jdbc.Dialect.Commit;
 import io.coordination.lock.Permit;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
 import org.postgresql.PGStatement;
 import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 import org.springframework.jdbc.core.JdbcOperations;
@@ -193,6 +198,72 @@ record PostgresDialect() implements Dialect {
                     new ArgumentPreparedStatementSetter(sql.values()).setValues(statement);
                 },
                 mapper);
+    }
+
+    @Override
+    public Sql statementTime() {
+        return new Sql("(select " + now() + ")");
+    }
+
+    @Override
+    public boolean canPipeline(JdbcOperations jdbc) {
+        return HAS_DRIVER && Boolean.TRUE.equals(jdbc.execute((Connection connection) ->
+                connection.isWrapperFor(PGConnection.class) && connection.unwrap(PGConnection.class).getPrepareThreshold() >= 0));
+    }
+
+    /** A paused process must not keep the lock on a topic or a listener. */
+    @Override
+    public List<String> settings(Commit commit) {
+        return List.of("select " + LOCK_TIMEOUT + USE_INDEX + ", set_config('jit', 'off', true), set_config('idle_in_transaction_session_timeout', '5s', true)"
+                + (commit == Commit.DURABLE ? "" : ASYNCHRONOUS_COMMIT));
+    }
+
+    @Override
+    public List<String> begin(Commit commit) {
+        return Stream.concat(beginBulk().stream(), settings(commit).stream()).toList();
+    }
+
+    @Override
+    public List<String> beginBulk() {
+        return List.of("begin isolation level read committed");
+    }
+
+    @Override
+    public Sql placeIn(String column, List<String> texts) {
+        return new Sql("array_position(cast(? as text[]), cast(" + column + " as text))", (Object) texts.toArray(String[]::new));
+    }
+
+    @Override
+    public Sql rows(List<List<Object>> rows) {
+        List<Integer> columns = IntStream.range(0, rows.get(0).size()).boxed().toList();
+        return new Sql("select * from unnest(")
+                .addEach(columns, ", ", column -> new Sql(
+                        rows.get(0).get(column) instanceof Long ? "cast(? as bigint[])" : "cast(? as text[])",
+                        (Object) texts(rows, row -> row.get(column).toString())))
+                .add(")");
+    }
+
+    @Override
+    public Sql forEach(List<String> texts, UnaryOperator<Sql> query) {
+        return new Sql("select found.* from unnest(cast(? as text[])) as asked(value) cross join lateral (", (Object) texts.toArray(String[]::new))
+                .add(query.apply(new Sql("asked.value")))
+                .add(") as found");
+    }
+
+    /** The limit keeps the planner from reading the whole table for a hash join. */
+    @Override
+    public Sql lookUp(String table, String alias, Sql condition) {
+        return new Sql("cross join lateral (select * from " + table + " " + alias + " where ").add(condition).add(" limit 1) " + alias);
+    }
+
+    @Override
+    public boolean failsAfterAnError() {
+        return true;
+    }
+
+    @Override
+    public int updateInCallersTransaction(JdbcOperations jdbc, Sql sql) {
+        return query(jdbc, new Sql("").add(sql).add(" returning 1"), (row, index) -> index).size();
     }
 
     /** A statement that fails would end the transaction. */

@@ -43,6 +43,11 @@ final class SqlErrors {
                 || (state.startsWith("42") && !lacksRights(failure));
     }
 
+    /** Whether a table is missing, or the user may not use it. */
+    static boolean isTableUnusable(Exception failure) {
+        return lacksRights(failure) || state(failure).startsWith("42");
+    }
+
     private static boolean lacksRights(Exception failure) {
         return state(failure).equals(NO_RIGHT_IN_POSTGRES) || NO_RIGHT.contains(code(failure));
     }

@@ -1,5 +1,10 @@
 package io.coordination.jdbc;
 
+import io.coordination.causal.Outbox;
+import io.coordination.time.Scheduler.Scheduled;
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -242,6 +247,23 @@ class DurableMessagesTests {
         assertThat(outbox.first(owner, 1)).extracting(Row::id).containsExactly(id);
         outbox.remove(List.of(rows.get(0).key()));
         assertThat(outbox.owners()).isEmpty();
+    }
+
+    @Test
+    void aClaimThatAnotherInstanceHasWonIsLostAlsoIfTheDriverReportsNoCounts() throws SQLException {
+        String url;
+        try (Connection connection = data.getConnection()) {
+            url = connection.getMetaData().getURL();
+        }
+        DataSource inBulk = url.startsWith("jdbc:mariadb") ? new DriverManagerDataSource(url + (url.contains("?") ? "&" : "?") + "useBulkStmts=true", "root", "") : data;
+        Outbox shared = new JdbcOutbox(inBulk, new OutboxTable(OutboxTable.DEFAULT_NAME, application));
+        ProcessId slow = new ProcessId("slow", 1);
+        ProcessId other = new ProcessId("other", 1);
+        List<Row> rows = List.of(shared.add(slow, TOPIC, Body.of(new byte[1])), shared.add(slow, TOPIC, Body.of(new byte[1])));
+
+        assertThat(shared.claim(rows, other, List.of(new MessageId(other, 1), new MessageId(other, 2)))).hasSize(2);
+        assertThat(shared.claim(rows, slow, List.of(new MessageId(slow, 1), new MessageId(slow, 2)))).isEmpty();
+        shared.remove(rows.stream().map(Row::key).toList());
     }
 
     @Test

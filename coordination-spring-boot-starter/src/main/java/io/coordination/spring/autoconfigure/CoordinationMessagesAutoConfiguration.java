@@ -1,5 +1,7 @@
 package io.coordination.spring.autoconfigure;
 
+import io.coordination.durable.DurableTopics;
+import org.springframework.beans.factory.ListableBeanFactory;
 import io.coordination.Transactions;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.DeadLetters;
@@ -56,6 +58,7 @@ public final class CoordinationMessagesAutoConfiguration {
             MessageSubscribers subscribers,
             ObjectProvider<Transactions> transactions,
             ObjectProvider<Outbox> outbox,
+            ObjectProvider<DurableTopics> durableTopics,
             ObjectProvider<DistributedLockManager> locks,
             Environment environment) {
         SynchronizerBuilder builder = new SynchronizerBuilder(own.id(), codec)
@@ -63,20 +66,17 @@ public final class CoordinationMessagesAutoConfiguration {
                 .timeSource(own.time())
                 .scheduler(own.scheduler())
                 .keepDeadLetters(kept)
-                // Looked up late: a bean that takes dead letters may need the synchronizer
-                .deadLetters(letter -> {
-                    DeadLetters taker = deadLetters.getIfUnique();
-                    if (taker != null) {
-                        taker.take(letter);
-                    }
-                });
+                .deadLetters(lookedUpLate(deadLetters));
         CommonConfiguration.virtualThreads("coordination-messages-", environment)
                 .ifPresent(builder::workers);
         Map<String, Publishing> publishing = properties.messages().publishing();
         if (!publishing.isEmpty()) {
             builder.publishing(publishing, transactions.getIfAvailable(() -> Transactions.NONE));
         }
-        if (publishing.containsValue(Publishing.DURABLE)) {
+        DurableTopics durable = durableTopics.getIfAvailable();
+        if (durable != null) {
+            builder.outbox(durable.outbox(), locks.getObject());
+        } else if (publishing.containsValue(Publishing.DURABLE)) {
             builder.outbox(
                     outbox.getIfAvailable(() -> {
                         throw withoutDatabase(publishing);
@@ -90,7 +90,17 @@ public final class CoordinationMessagesAutoConfiguration {
             }
         });
         observers.orderedStream().forEach(builder::observer);
-        return builder.build();
+        return durable == null ? builder.build() : durable.around(builder.build(), kept);
+    }
+
+    /** A bean that takes dead letters may need the synchronizer. */
+    static DeadLetters lookedUpLate(ObjectProvider<DeadLetters> beans) {
+        return letter -> {
+            DeadLetters taker = beans.getIfUnique();
+            if (taker != null) {
+                taker.take(letter);
+            }
+        };
     }
 
     @Bean
@@ -103,8 +113,9 @@ public final class CoordinationMessagesAutoConfiguration {
     MessageSubscribers coordinationMessageSubscribers(
             ObjectProvider<CrossInstanceSynchronizer> synchronizers,
             ObjectProvider<Subscriber<?>> subscribers,
-            CoordinationProperties properties) {
-        return new MessageSubscribers(synchronizers, subscribers, properties.messages());
+            CoordinationProperties properties,
+            ListableBeanFactory beans) {
+        return new MessageSubscribers(synchronizers, subscribers, properties.messages(), new OnceRequirements(properties.messages(), beans));
     }
 
     @Bean

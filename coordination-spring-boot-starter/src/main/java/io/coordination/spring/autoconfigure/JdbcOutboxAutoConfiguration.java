@@ -37,7 +37,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @Conditional({JdbcOutboxAutoConfiguration.OnDurableTopic.class, OneDataSource.class})
 @ConditionalOnMissingBean(Outbox.class)
 @EnableConfigurationProperties(CoordinationProperties.class)
-@Import(DataSources.class)
+@Import({CommonConfiguration.class, DataSources.class})
 public final class JdbcOutboxAutoConfiguration {
 
     private static final Logger log = LoggerFactory.getLogger(JdbcOutboxAutoConfiguration.class);
@@ -48,11 +48,16 @@ public final class JdbcOutboxAutoConfiguration {
     }
 
     @Bean
+    TableInitializer coordinationDurableTablesInitializer(DataSources databases) {
+        return databases.initializer(Table.DURABLE, databases.ofApplication());
+    }
+
+    @Bean
     @DependsOnDatabaseInitialization
     JdbcOutbox coordinationOutbox(
-            @Qualifier("coordinationOutboxTableInitializer") TableInitializer table, DataSources databases) {
+            @Qualifier("coordinationOutboxTableInitializer") TableInitializer table, DataSources databases, OwnProcess own) {
         String name = databases.jdbc.outboxTable();
-        JdbcOutbox outbox = new JdbcOutbox(table.dataSource(), new OutboxTable(name, databases.application));
+        JdbcOutbox outbox = new JdbcOutbox(table.dataSource(), new OutboxTable(name, databases.application), own.cluster());
         try {
             Map<?, ?> unused = outbox.owners();
         } catch (IllegalStateException missing) {

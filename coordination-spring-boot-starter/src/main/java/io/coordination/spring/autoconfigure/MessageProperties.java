@@ -1,5 +1,6 @@
 package io.coordination.spring.autoconfigure;
 
+import java.util.Set;
 import io.coordination.causal.MessageSettings;
 import io.coordination.causal.Publishing;
 import io.coordination.causal.Subscriber;
@@ -21,16 +22,24 @@ import org.springframework.util.unit.DataSize;
  * @param bufferedBytes Most bytes of messages that came from others and are not handled.
  * @param patience How long others wait for an instance that is silent, or handles nothing, before they go on without it.
  * @param topics Settings by topic. They override those in the code.
+ * @param retention How long the messages of a durable topic are kept while no listener is registered for it.
  */
 public record MessageProperties(
         @DefaultValue("1024") int window,
         @DefaultValue("16MB") DataSize unhandledBytes,
         @DefaultValue("16MB") DataSize bufferedBytes,
         @DefaultValue("30s") Duration patience,
-        @DefaultValue Map<String, Topic> topics) {
+        @DefaultValue Map<String, Topic> topics,
+        @DefaultValue("7d") Duration retention) {
 
+    @ConstructorBinding
     public MessageProperties {
         topics = Map.copyOf(topics);
+    }
+
+    /** With the usual retention. */
+    public MessageProperties(int window, DataSize unhandledBytes, DataSize bufferedBytes, Duration patience, Map<String, Topic> topics) {
+        this(window, unhandledBytes, bufferedBytes, patience, topics, Duration.ofDays(7));
     }
 
     /**
@@ -87,6 +96,10 @@ public record MessageProperties(
                 .filter(topic -> topic.getValue().publish() != Publishing.NOW)
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, topic -> topic.getValue().publish()));
+    }
+
+    Set<String> durableTopics() {
+        return topics.entrySet().stream().filter(topic -> topic.getValue().publish() == Publishing.DURABLE).map(Map.Entry::getKey).collect(Collectors.toSet());
     }
 
     /** The subscriber as the operator wants it. */

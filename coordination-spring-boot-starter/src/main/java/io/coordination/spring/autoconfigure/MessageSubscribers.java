@@ -1,5 +1,6 @@
 package io.coordination.spring.autoconfigure;
 
+import io.coordination.durable.OncePerApplication;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.MessageObserver;
 import io.coordination.causal.PayloadCodec;
@@ -32,6 +33,7 @@ final class MessageSubscribers implements SubscriberRegistry {
     private final ObjectProvider<CrossInstanceSynchronizer> synchronizers;
     private final ObjectProvider<Subscriber<?>> beans;
     private final MessageProperties properties;
+    private final OnceRequirements once;
     private final List<Subscriber<?>> subscribers = new ArrayList<>();
     private volatile @Nullable CrossInstanceSynchronizer started;
     private volatile CompletableFuture<Boolean> joined = CompletableFuture.completedFuture(true);
@@ -39,7 +41,9 @@ final class MessageSubscribers implements SubscriberRegistry {
     MessageSubscribers(
             ObjectProvider<CrossInstanceSynchronizer> synchronizers,
             ObjectProvider<Subscriber<?>> beans,
-            MessageProperties properties) {
+            MessageProperties properties,
+            OnceRequirements once) {
+        this.once = once;
         this.synchronizers = synchronizers;
         this.beans = beans;
         this.properties = properties;
@@ -48,6 +52,11 @@ final class MessageSubscribers implements SubscriberRegistry {
     @Override
     public void add(Subscriber<?> subscriber) {
         subscribers.add(subscriber);
+    }
+
+    @Override
+    public @Nullable String objectionToOnce(String topic) {
+        return once.objection(topic);
     }
 
     /** Lets the start wait for this synchronizer to join: other copies keep no messages for one that they do not know. */
@@ -67,7 +76,7 @@ final class MessageSubscribers implements SubscriberRegistry {
 
     /** @param isApart whether there are other instances, and no links to them */
     void start(boolean isApart, @Nullable PayloadCodec codec) {
-        beans.orderedStream().forEach(subscribers::add);
+        beans.orderedStream().forEach(this::addBean);
         // Without subscribers the application may have several synchronizers
         CrossInstanceSynchronizer synchronizer = hasAny() ? synchronizers.getObject() : synchronizers.getIfUnique();
         if (synchronizer != null) {
@@ -89,6 +98,14 @@ final class MessageSubscribers implements SubscriberRegistry {
         }
         warnOfSeveralTypes(codec);
         logUnusedTopics();
+    }
+
+    private void addBean(Subscriber<?> subscriber) {
+        String objection = subscriber.handler() instanceof OncePerApplication ? once.objection(subscriber.topic()) : null;
+        if (objection != null) {
+            throw new IllegalStateException("The subscriber \"" + subscriber.name() + "\" cannot start: " + objection);
+        }
+        subscribers.add(subscriber);
     }
 
     CompletionStage<@Nullable Void> finish() {

@@ -115,6 +115,9 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
                 "messages.buffered-bytes",
                 () -> any.withBufferedBytes(messages.bufferedBytes().toBytes()));
         accepted("messages.patience", () -> any.withPatience(messages.patience()));
+        if (messages.retention().isNegative()) {
+            reject("messages.retention", "0s or more.");
+        }
         messages.topics().forEach(this::check);
     }
 

@@ -1,5 +1,6 @@
 package io.coordination.spring.autoconfigure;
 
+import io.coordination.jdbc.JdbcDurableStore;
 import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.InboxTable;
 import io.coordination.jdbc.JdbcLeaseStore;
@@ -57,6 +58,7 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
     private final Runnable precondition;
     private final boolean isRequired;
     private volatile boolean isLate;
+    private volatile boolean isWaiting;
     private volatile boolean isClosed;
 
     /** A table of coordination, with the script on the class path that creates it, and its name there. */
@@ -66,7 +68,9 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
         INBOX(InboxTable.SCRIPT, InboxTable.DEFAULT_NAME, Jdbc::inboxTable),
         STATE(StateTable.SCRIPT, StateTable.DEFAULT_NAME, Jdbc::stateTable),
         MAILBOX(MailboxTable.SCRIPT, MailboxTable.DEFAULT_NAME, Jdbc::mailboxTable),
-        OUTBOX(OutboxTable.SCRIPT, OutboxTable.DEFAULT_NAME, Jdbc::outboxTable);
+        OUTBOX(OutboxTable.SCRIPT, OutboxTable.DEFAULT_NAME, Jdbc::outboxTable),
+        /** Several tables, whose names begin with that of the outbox. An application works without them. */
+        DURABLE(JdbcDurableStore.SCRIPT, OutboxTable.DEFAULT_NAME, Jdbc::outboxTable);
 
         private final String script;
         private final String nameInScript;
@@ -102,6 +106,11 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
         return isLate;
     }
 
+    /** {@return whether the table is still to be created when the database answers} */
+    boolean isWaiting() {
+        return isWaiting;
+    }
+
     /** By its address if possible: that needs no connection for each table. */
     @Override
     protected boolean isEmbeddedDatabase() {
@@ -127,13 +136,21 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
                 return;
             }
             isLate = true;
+            isWaiting = true;
             log.info("The database does not answer. The table {} is created as soon as it does.", name);
-            Workers.onDemand("coordination-tables").execute(() -> createLater(ours));
+            Workers.onDemand("coordination-tables").execute(() -> {
+createLater(ours);
+isWaiting = false;
+});
         }
     }
 
     /** An application that has only added the starter must start on any embedded database. */
     private void failOrGoOnWithout(DataAccessException failure) {
+        if (table == Table.DURABLE) {
+            log.debug("The tables of durable topics could not be created", failure);
+            return;
+        }
         try (Connection connection = getDataSource().getConnection()) {
             JdbcLeaseStore.checkDatabase(connection);
         } catch (IllegalStateException unsupported) {

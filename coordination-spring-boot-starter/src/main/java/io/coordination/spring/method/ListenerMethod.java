@@ -15,10 +15,11 @@ final class ListenerMethod implements MessageHandler<Object> {
             "its proxy does not pass this method on. Make the method public and not final; if the"
                     + " proxy is one of interfaces, add it to one, or set spring.aop.proxy-target-class to true.";
 
+    final Method method;
+    final ListenerParameters parameters;
+
     private final BeanFactory beans;
     private final String beanName;
-    private final Method method;
-    private final ListenerParameters parameters;
     private volatile @Nullable Callable callable;
 
     ListenerMethod(BeanFactory beans, String beanName, Method method, ListenerParameters parameters) {
@@ -30,7 +31,7 @@ final class ListenerMethod implements MessageHandler<Object> {
 
     @Override
     public void handle(ReceivedMessage<Object> message) throws Exception {
-        Object bean = beans.getBean(beanName);
+        Object bean = bean();
         Callable known = callable;
         if (known == null || known.type != bean.getClass()) {
             Method found = methodOf(bean, method);
@@ -43,6 +44,10 @@ final class ListenerMethod implements MessageHandler<Object> {
         }
         ProxyMethod.call(bean, known.method, parameters.arguments(message));
     }
+
+    Object bean() {
+ return beans.getBean(beanName);
+ }
 
     /** The method by which to call the bean through its proxy; null if the proxy does not pass the call on. */
     static @Nullable Method methodOf(Object bean, Method method) {

@@ -1,5 +1,8 @@
 package io.coordination.spring.method;
 
+import io.coordination.causal.MessageHandler;
+import io.coordination.durable.OncePerApplication;
+import java.util.Set;
 import io.coordination.annotation.CausalListener;
 import io.coordination.causal.Inbox;
 import io.coordination.causal.Subscriber;
@@ -89,12 +92,43 @@ final class ListenerMethods {
         String name = annotation.name().isEmpty()
                 ? ofScope(beanName) + "." + method.getName()
                 : attributes.text("name", annotation.name());
+        CallExpression key = CallExpression.read("key", "the listener \"" + name + "\"", annotation.key(), attributes);
+        checkOnce(annotation, topic, problems);
         if (parameters == null || problems.size() > before) {
             return null;
         }
-        ListenerMethod handler = new ListenerMethod(beans, beanName, method, parameters);
+        ListenerMethod listener = new ListenerMethod(beans, beanName, method, parameters);
+        MessageHandler<Object> handler = annotation.oncePerApplication() ? new OnceListenerMethod(listener, key) : listener;
         return attributes.create(
                 "", () -> new Subscriber<>(name, topic, parameters.payload(), handler, options, null, null));
+    }
+
+    private void checkOnce(CausalListener annotation, String topic, List<String> problems) {
+        if (!annotation.oncePerApplication()) {
+            if (!annotation.key().isEmpty()) {
+                problems.add("key orders the messages of a listener that runs once. Add oncePerApplication = true, or remove the key.");
+            }
+            return;
+        }
+        if (annotation.exactlyOnce()) {
+            problems.add("exactlyOnce means once for each instance, which contradicts oncePerApplication. Remove exactlyOnce.");
+        }
+        SubscriberRegistry registry = registry();
+        String objection = registry == null ? null : registry.objectionToOnce(topic);
+        if (objection != null) {
+            problems.add(objection);
+        }
+    }
+
+    /** A listener that runs once has other defaults, so an attribute counts only if it is written. */
+    private static SubscriberOptions ofOnce(SubscriberOptions said, Method method) {
+        Set<String> written = WrittenAttributes.of(method, CausalListener.class);
+        SubscriberOptions unset = SubscriberOptions.defaults();
+        SubscriberOptions options = OncePerApplication.DEFAULTS.withTimeout(said.timeout());
+        if (written.contains("concurrency") || said.concurrency() != unset.concurrency()) {
+            options = options.withConcurrency(said.concurrency());
+        }
+        return written.contains("attempts") || said.attempts() != unset.attempts() ? options.withAttempts(said.attempts()) : options;
     }
 
     private SubscriberOptions options(
@@ -112,6 +146,9 @@ final class ListenerMethods {
         if (timeout != null) {
             options = options.withTimeout(timeout);
         }
+        if (annotation.oncePerApplication()) {
+return ofOnce(options, attributes.method());
+}
         if (annotation.exactlyOnce()) {
             Inbox inbox = inboxes.getIfUnique();
             if (inbox != null) {

@@ -1,5 +1,6 @@
 package io.coordination.spring.method;
 
+import org.jspecify.annotations.Nullable;
 import io.coordination.causal.Subscriber;
 
 /** Takes the methods with {@code @CausalListener} as subscribers: once each, at start-up, on the thread that starts the application, if no annotation is wrong. */
@@ -8,4 +9,9 @@ public interface SubscriberRegistry {
 
     /** Passes messages to a subscriber from now on. */
     void add(Subscriber<?> subscriber);
+
+    /** {@return why no listener of a topic can run once for the application, and what to do; null if one can} */
+    default @Nullable String objectionToOnce(String topic) {
+        return "oncePerApplication needs the starter's own registry of subscribers.";
+    }
 }

@@ -39,7 +39,8 @@ class JdbcOutboxAutoConfigurationTests {
                     AnnotatedMethodsAutoConfiguration.class,
                     JdbcFencingAutoConfiguration.class,
                     JdbcInboxAutoConfiguration.class,
-                    JdbcOutboxAutoConfiguration.class));
+                    JdbcOutboxAutoConfiguration.class,
+DurableTopicsAutoConfiguration.class));
 
     private final ApplicationContextRunner embedded = context.withPropertyValues(
                     "spring.datasource.generate-unique-name=true")

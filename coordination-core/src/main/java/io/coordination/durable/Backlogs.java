@@ -1,0 +1,231 @@
+package io.coordination.durable;
+
+import io.coordination.causal.DeadLetter;
+import io.coordination.causal.KeptDeadLetters;
+import io.coordination.causal.MessageId;
+import io.coordination.durable.Cursor.Kind;
+import io.coordination.durable.Cursors.Waiting;
+import io.coordination.durable.DeadLetterStore.Filter;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Answers operators from the tables. It also gives {@link KeptDeadLetters} the stored dead letters. */
+final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
+
+    private static final int MAXIMUM = 1_000;
+    private static final Duration UNTIL_HANDLED = Duration.ofDays(365);
+
+    private final DurableTopics topics;
+    private final DurableStore store;
+    private final String node;
+
+    /** The exceptions of this instance's latest dead letters, by their ids. */
+    private final Map<String, Throwable> causes = new LinkedHashMap<>();
+
+    Backlogs(DurableTopics topics, DurableContext context) {
+        this.topics = topics;
+        this.store = context.store();
+        this.node = context.self().nodeId();
+    }
+
+    @Override
+    public List<ListenerBacklog> backlogs() {
+        List<ListenerBacklog> backlogs = new ArrayList<>();
+        Map<ListenerName, Long> letters =
+                topics.hasTables() ? store.deadLetters().counts() : Map.of();
+        for (TopicProgress progress : progress()) {
+            Cursor start = progress.cursor(Kind.START);
+            Waiting unsequenced =
+                    progress.hasUnsequenced() ? store.cursors().unsequenced(progress.topic()) : new Waiting(0, 0);
+            for (Cursor cursor : progress.listeners().isEmpty() ? List.of(start) : progress.listeners()) {
+                long deadLetters = letters.getOrDefault(new ListenerName(cursor.topic(), cursor.listener()), 0L);
+                backlogs.add(backlog(progress, cursor, unsequenced, deadLetters));
+            }
+        }
+        backlogs.sort(Comparator.comparing(ListenerBacklog::topic).thenComparing(ListenerBacklog::listener));
+        return backlogs;
+    }
+
+    private ListenerBacklog backlog(TopicProgress progress, Cursor cursor, Waiting unsequenced, long deadLetters) {
+        long handled = progress.handledBy(cursor);
+        Waiting deliveries = handled < progress.head()
+                ? store.cursors().deliveries(cursor, handled + 1)
+                : new Waiting(0, unsequenced.oldest());
+        long messages = progress.head() - cursor.position() + deliveries.messages() + unsequenced.messages();
+        long age = deliveries.oldest() == 0 ? 0 : Math.max(0, progress.now() - deliveries.oldest());
+        return new ListenerBacklog(
+                cursor.topic(),
+                cursor.listener(),
+                cursor.kind() == Kind.ONCE,
+                messages,
+                Duration.of(age, ChronoUnit.MICROS),
+                deadLetters,
+                progress.running(cursor.listener()).stream()
+                        .map(Cursor::node)
+                        .sorted()
+                        .toList());
+    }
+
+    private List<TopicProgress> progress() {
+        return topics.hasTables() ? store.cursors().look("", List.of()) : List.of();
+    }
+
+    /** Empty if the topic has no such listener. */
+    private Optional<TopicProgress> progressOf(String topic, String listener) {
+        return progress().stream()
+                .filter(each -> each.topic().equals(topic)
+                        && each.find(listener, "").filter(Cursor::isListener).isPresent())
+                .findFirst();
+    }
+
+    @Override
+    public List<StoredDeadLetter> deadLetters(@Nullable String listener, int maximum) {
+        if (maximum < 1 || maximum > MAXIMUM) {
+            throw new IllegalArgumentException("maximum must be from 1 to " + MAXIMUM + ", but was " + maximum + ".");
+        }
+        return find(new Filter(null, listener, null), maximum);
+    }
+
+    private List<StoredDeadLetter> find(Filter filter, int maximum) {
+        return topics.hasTables() ? store.deadLetters().find(filter, maximum) : List.of();
+    }
+
+    @Override
+    public boolean redeliver(String id) {
+        return find(new Filter(id, null, null), 1).stream().anyMatch(letter -> redeliver(letter) != null);
+    }
+
+    /** Returns the key of the message in the log; null if the letter is gone or on its way. */
+    private @Nullable String redeliver(StoredDeadLetter letter) {
+        TopicProgress progress = progressOf(letter.topic(), letter.listener())
+                .orElseThrow(() -> new IllegalStateException("The dead letter cannot be redelivered, as the topic \""
+                        + letter.topic() + "\" has no listener \"" + letter.listener()
+                        + "\". Start an instance with that listener, or discard the letter."));
+        String key = progress.find(letter.listener(), "").orElseThrow().kind() == Kind.ONCE
+                ? store.deadLetters().moveToLog(letter)
+                : store.deadLetters().copyToLog(letter, receiverOf(letter, progress));
+        topics.committed(letter.topic());
+        return key;
+    }
+
+    /** The instance that has failed, or else this one, or else any. */
+    private String receiverOf(StoredDeadLetter letter, TopicProgress progress) {
+        List<String> running =
+                progress.running(letter.listener()).stream().map(Cursor::node).toList();
+        return Stream.concat(Stream.of(letter.node(), node), running.stream())
+                .filter(running::contains)
+                .findFirst()
+                .orElse("");
+    }
+
+    @Override
+    public boolean discard(String id) {
+        return !find(new Filter(id, null, null), 1).isEmpty()
+                && store.deadLetters().delete(id);
+    }
+
+    @Override
+    public boolean retire(String topic, String listener) {
+        TopicProgress seen = progressOf(topic, listener).orElse(null);
+        if (seen == null) {
+            return false;
+        }
+        Retention.requireStopped(seen, listener);
+        store.deliveries().clear(new ListenerName(topic, listener), Long.MAX_VALUE);
+        return !store.cursors()
+                .change(topic, progress -> Retention.retire(progress, listener))
+                .delete()
+                .isEmpty();
+    }
+
+    // ---- for KeptDeadLetters
+
+    synchronized void remember(String deadLetter, Throwable cause) {
+        causes.put(deadLetter, cause);
+        if (causes.size() > MAXIMUM) {
+            causes.remove(causes.keySet().iterator().next());
+        }
+    }
+
+    private synchronized Throwable causeOf(StoredDeadLetter letter) {
+        Throwable cause = causes.get(letter.id());
+        return cause != null ? cause : new StoredFailure(letter.error());
+    }
+
+    @Override
+    public List<DeadLetter> letters() {
+        return deadLetters(null, MAXIMUM).stream()
+                .map(each -> new DeadLetter(
+                        each.listener(), each.topic(), each.message(), each.payload(), each.attempts(), causeOf(each)))
+                .toList();
+    }
+
+    @Override
+    public @Nullable CompletionStage<MessageId> giveAgain(DeadLetter letter) {
+        // A listener that runs on each instance may have failed on several
+        Stream<StoredDeadLetter> stored = find(new Filter(null, letter.subscriber(), letter.id()), MAXIMUM).stream()
+                .filter(each -> each.topic().equals(letter.topic()))
+                .sorted(Comparator.comparing(each -> !each.node().equals(node)));
+        StoredDeadLetter chosen = stored.findFirst().orElse(null);
+        if (chosen == null && !topics.readsLog(letter.topic(), letter.subscriber())) {
+            return null;
+        }
+        String key = redeliver(chosen != null ? chosen : storeAgain(letter));
+        if (key == null) {
+            throw isGone(letter);
+        }
+        return topics.confirmations.handled(letter.topic(), key, letter.id(), UNTIL_HANDLED);
+    }
+
+    /** The application may have kept the letter elsewhere. A listener that runs once is not given it, as it may have handled it since. */
+    private StoredDeadLetter storeAgain(DeadLetter letter) {
+        boolean isOnce = progressOf(letter.topic(), letter.subscriber())
+                .flatMap(progress -> progress.find(letter.subscriber(), ""))
+                .filter(cursor -> cursor.kind() == Kind.ONCE)
+                .isPresent();
+        if (isOnce) {
+            throw isGone(letter);
+        }
+        String identity = topics.context.self() + " " + topics.context.time().nanos() + " " + letter.id();
+        StoredDeadLetter stored = new StoredDeadLetter(
+                UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8))
+                        .toString(),
+                letter.topic(),
+                letter.subscriber(),
+                node,
+                letter.id(),
+                letter.payload(),
+                letter.attempts(),
+                "Given again by the application",
+                Instant.EPOCH.plus(topics.context.time().micros(), ChronoUnit.MICROS));
+        store.deadLetters().put(stored);
+        return stored;
+    }
+
+    private static IllegalStateException isGone(DeadLetter letter) {
+        return new IllegalStateException("The dead letter " + letter.id() + " of \"" + letter.subscriber()
+                + "\" cannot be redelivered: it was redelivered or discarded before.");
+    }
+
+    /** Stands for an exception of another process. */
+    private static final class StoredFailure extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        StoredFailure(String error) {
+            super(error, null, false, false);
+        }
+    }
+}

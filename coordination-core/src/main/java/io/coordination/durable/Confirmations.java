@@ -1,0 +1,96 @@
+package io.coordination.durable;
+
+import io.coordination.time.Scheduler.Scheduled;
+import io.coordination.causal.MessageId;
+import io.coordination.causal.NotConfirmedException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+
+/** Waits until the running instances have handled messages of the log. It asks the database only while a caller waits. */
+final class Confirmations {
+
+    private static final Duration PAUSE = Duration.ofMillis(25);
+    private static final int KEYS_IN_A_QUERY = 512;
+
+    /** @param key of the message in the log */
+    private record Waiter(String topic, String key, MessageId id, CompletableFuture<MessageId> stage) {}
+
+    private final DurableContext context;
+    private final Executor executor;
+    private final SerialTask task;
+    private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
+
+    /** The positions that are known, by key. Only in the task. */
+    private final Map<String, Long> positions = new HashMap<>();
+
+    Confirmations(DurableContext context, Executor executor) {
+        this.context = context;
+        this.executor = executor;
+        this.task = new SerialTask("The confirmation of durable messages", this::check, executor, context);
+    }
+
+    /** Fails with {@link NotConfirmedException} after the timeout. */
+    CompletableFuture<MessageId> handled(String topic, String key, MessageId id, Duration timeout) {
+        Waiter waiter = new Waiter(topic, key, id, new CompletableFuture<>());
+        Scheduled late = context.scheduler()
+                .at(
+                        context.time().nanos() + timeout.toNanos(),
+                        () -> executor.execute(
+                                () -> fail(waiter, "is stored, but not handled in time. Its listeners still get it.")));
+        waiters.add(waiter);
+        Object unused = waiter.stage().whenComplete((done, failure) -> {
+            waiters.remove(waiter);
+            late.cancel();
+        });
+        task.request();
+        if (task.isStopped()) {
+            close();
+        }
+        return waiter.stage();
+    }
+
+    private void check() {
+        List<Waiter> all = List.copyOf(waiters);
+        positions.keySet().retainAll(all.stream().map(Waiter::key).collect(Collectors.toSet()));
+        if (all.isEmpty()) {
+            return;
+        }
+        List<String> unknown = all.stream()
+                .map(Waiter::key)
+                .filter(key -> !positions.containsKey(key))
+                .limit(KEYS_IN_A_QUERY)
+                .toList();
+        Map<String, Long> found = context.store().log().positions(unknown);
+        // A message that is gone was handled
+        unknown.forEach(key -> positions.put(key, found.getOrDefault(key, -1L)));
+        positions.values().removeIf(position -> position == 0);
+        Map<String, Long> handled = context.store().cursors().look("", List.of()).stream()
+                .collect(Collectors.toMap(TopicProgress::topic, TopicProgress::handledByRunning));
+        List<Waiter> done = all.stream()
+                .filter(waiter -> positions.getOrDefault(waiter.key(), Long.MAX_VALUE)
+                        <= handled.getOrDefault(waiter.topic(), 0L))
+                .toList();
+        for (Waiter waiter : done) {
+            waiters.remove(waiter);
+            // Code that depends on a stage may wait for another one
+            executor.execute(() -> waiter.stage().complete(waiter.id()));
+        }
+        task.requestAfter(PAUSE);
+    }
+
+    void close() {
+        Object unused = task.stop();
+        waiters.forEach(waiter -> fail(waiter, "is stored, and this instance shuts down. Its listeners still get it."));
+    }
+
+    private static void fail(Waiter waiter, String problem) {
+        waiter.stage().completeExceptionally(new NotConfirmedException(waiter.id(), problem));
+    }
+}

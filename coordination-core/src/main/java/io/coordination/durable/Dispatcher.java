@@ -1,0 +1,275 @@
+package io.coordination.durable;
+
+import io.coordination.causal.SubscriberOptions;
+import io.coordination.durable.Poll.Claim;
+import io.coordination.durable.Poll.Release;
+import io.coordination.time.Alarm;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when one instance of a listener that runs once for the application polls for keys, and which message it handles next. A pure
+ * state machine.
+ *
+ * <p>The next message of a key begins only after this instance has committed the one before. After any other outcome the key is given
+ * back, and its messages are read anew. So the order holds also if two instances work on a key.
+ */
+final class Dispatcher {
+
+    private static final long LEASE = Poll.LEASE.toNanos();
+
+    /** No message begins in the last part of a lease. */
+    private static final long MARGIN = LEASE / 5;
+
+    private static final long RENEW_AFTER = LEASE / 4;
+
+    /** A key is given back after this time, so that slow messages do not keep others from an idle instance. */
+    private static final long TURN = Duration.ofSeconds(1).toNanos();
+
+    /** The instance claims as many keys in advance as it has finished in this time. */
+    private static final long WINDOW = Duration.ofMillis(100).toNanos();
+
+    private static final long RETRY_AFTER = Duration.ofMillis(250).toNanos();
+    private static final int MAXIMUM_IN_ADVANCE = 128;
+    private static final int SMALLEST_PAGE = 8;
+    private static final int LARGEST_PAGE = 256;
+
+    /** A call of the listener. */
+    record Call(String key, LogEntry entry, int attempt) {}
+
+    enum Outcome {
+        /** This instance has handled the message, or stored it as a dead letter. */
+        DONE,
+        /** Another instance has. */
+        LOST,
+        FAILED,
+        /** The database did not answer, which uses up no attempt. */
+        UNAVAILABLE
+    }
+
+    private final String owner;
+    private final SubscriberOptions options;
+    private final Deque<Held> waiting = new ArrayDeque<>();
+    private final Map<String, Held> running = new LinkedHashMap<>();
+    private final List<Release> releases = new ArrayList<>();
+
+    private @Nullable Poll polling;
+    private long polledAt;
+    private long notBefore = Long.MIN_VALUE;
+    private long workAt = Alarm.NEVER;
+    private long releaseBy = Alarm.NEVER;
+    private int page = SMALLEST_PAGE;
+    private boolean isStopped;
+
+    private long windowEnd = Long.MIN_VALUE;
+    private int finishedInWindow;
+    private int finishedBefore;
+
+    Dispatcher(String owner, SubscriberOptions options) {
+        this.owner = owner;
+        this.options = options;
+    }
+
+    /** The log or the keys may have work. */
+    void wake(long now) {
+        workAt = Math.min(workAt, now);
+    }
+
+    /** Returns a call that is to begin, and to be followed by {@link #ended}; null if there is none. */
+    @Nullable
+    Call nextCall(long now) {
+        for (Iterator<Held> all = waiting.iterator(); all.hasNext(); ) {
+            Held held = all.next();
+            if (isStopped || now >= held.beginBy) {
+                all.remove();
+                release(Release.of(held.key), now);
+            }
+        }
+        Held next = running.size() < options.concurrency() ? waiting.poll() : null;
+        if (next == null) {
+            return null;
+        }
+        running.put(next.key, next);
+        return new Call(next.key, next.messages.remove(), next.attempts + 1);
+    }
+
+    void ended(Call call, Outcome outcome, long now) {
+        Held held = Objects.requireNonNull(running.remove(call.key()));
+        long position = call.entry().position();
+        if (outcome == Outcome.DONE && !held.messages.isEmpty()) {
+            held.attempts = 0;
+            waiting.add(held);
+            return;
+        }
+        release(
+                switch (outcome) {
+                    case DONE, LOST -> Release.of(held.key);
+                    case FAILED -> new Release(held.key, position, call.attempt(), options.pauseAfter(call.attempt()));
+                    case UNAVAILABLE -> new Release(held.key, position, held.attempts, Duration.ofSeconds(1));
+                },
+                now);
+        advanceWindow(now);
+        finishedInWindow++;
+    }
+
+    private void release(Release release, long now) {
+        releases.add(release);
+        releaseBy = Math.min(releaseBy, isStopped ? now : now + WINDOW);
+        wake(now);
+    }
+
+    /** Returns a poll that is to be sent, and to be followed by {@link #polled} or {@link #pollFailed}; null if none is due. */
+    @Nullable
+    Poll nextPoll(long now) {
+        advanceWindow(now);
+        if (pollAt() > now) {
+            return null;
+        }
+        Set<String> held = new HashSet<>(running.keySet());
+        waiting.forEach(each -> held.add(each.key));
+        List<String> renew = running.values().stream()
+                .filter(each -> each.renewAt <= now)
+                .map(each -> each.key)
+                .toList();
+        int wanted = wanted();
+        polling = new Poll(
+                owner,
+                List.copyOf(releases),
+                held,
+                renew,
+                wanted,
+                wanted == 0 ? 0 : Math.min(LARGEST_PAGE, Math.max(page, wanted)));
+        polledAt = now;
+        releases.clear();
+        releaseBy = Alarm.NEVER;
+        workAt = Alarm.NEVER;
+        return polling;
+    }
+
+    void polled(Poll.Result result, long now) {
+        Poll poll = Objects.requireNonNull(polling);
+        polling = null;
+        running.values().stream()
+                .filter(held -> poll.renew().contains(held.key))
+                .forEach(held -> held.renewAt = polledAt + RENEW_AFTER);
+        for (Claim claim : result.claims()) {
+            if (claim.messages().isEmpty()) {
+                release(Release.of(claim.key()), now);
+            } else {
+                // The lease counts from before its request was sent
+                waiting.add(new Held(claim, Math.min(now + TURN, polledAt + LEASE - MARGIN), polledAt + RENEW_AFTER));
+            }
+        }
+        page = result.wasPageTooShort() ? Math.min(LARGEST_PAGE, poll.page() * 2) : SMALLEST_PAGE;
+        if (result.next() != null) {
+            workAt = Math.min(workAt, now + result.next().toNanos());
+        }
+    }
+
+    /** Keys that the poll may have claimed are free again when their leases end. */
+    void pollFailed(long now) {
+        Poll poll = Objects.requireNonNull(polling);
+        polling = null;
+        notBefore = now + RETRY_AFTER;
+        if (isStopped) {
+            releases.clear();
+            releaseBy = Alarm.NEVER;
+        } else {
+            poll.releases().forEach(release -> release(release, now));
+            wake(now);
+        }
+    }
+
+    /** Begins no more calls, and gives all keys back. */
+    void stop(long now) {
+        isStopped = true;
+        releaseBy = releases.isEmpty() ? Alarm.NEVER : now;
+    }
+
+    boolean isFinished() {
+        return isStopped && running.isEmpty() && waiting.isEmpty() && releases.isEmpty() && polling == null;
+    }
+
+    /** When {@link #nextCall} or {@link #nextPoll} has something to do without an event. */
+    long due() {
+        return Math.min(
+                pollAt(), waiting.stream().mapToLong(held -> held.beginBy).min().orElse(Alarm.NEVER));
+    }
+
+    int waiting() {
+        return Stream.concat(waiting.stream(), running.values().stream())
+                .mapToInt(held -> held.messages.size())
+                .sum();
+    }
+
+    int running() {
+        return running.size();
+    }
+
+    int highestAttempt() {
+        return running.values().stream()
+                .mapToInt(held -> held.attempts + 1)
+                .max()
+                .orElse(0);
+    }
+
+    private long pollAt() {
+        if (polling != null) {
+            return Alarm.NEVER;
+        }
+        boolean needsWork = wanted() > 0 && waiting.size() <= inAdvance() / 2;
+        long at = Math.min(releaseBy, needsWork ? workAt : Alarm.NEVER);
+        for (Held held : running.values()) {
+            at = Math.min(at, held.renewAt);
+        }
+        return Math.max(at, notBefore);
+    }
+
+    private int wanted() {
+        return isStopped ? 0 : Math.max(0, options.concurrency() + inAdvance() - running.size() - waiting.size());
+    }
+
+    private int inAdvance() {
+        return Math.min(MAXIMUM_IN_ADVANCE, Math.max(finishedInWindow, finishedBefore));
+    }
+
+    private void advanceWindow(long now) {
+        if (now >= windowEnd) {
+            finishedBefore = now - WINDOW < windowEnd ? finishedInWindow : 0;
+            finishedInWindow = 0;
+            windowEnd = now + WINDOW;
+        }
+    }
+
+    /** A key that this instance has claimed. */
+    private static final class Held {
+
+        final String key;
+        final Deque<LogEntry> messages;
+
+        /** No further message begins after this. */
+        final long beginBy;
+
+        long renewAt;
+        int attempts;
+
+        Held(Claim claim, long beginBy, long renewAt) {
+            this.key = claim.key();
+            this.messages = new ArrayDeque<>(claim.messages());
+            this.attempts = claim.attempts();
+            this.beginBy = beginBy;
+            this.renewAt = renewAt;
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package io.coordination.durable;
+
+import io.coordination.ProcessId;
+import io.coordination.causal.DeadLetters;
+import io.coordination.causal.MessageObserver;
+import io.coordination.causal.PayloadCodec;
+import io.coordination.runtime.Observers;
+import io.coordination.time.Scheduler;
+import io.coordination.time.TimeSource;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+
+/**
+ * All that the listeners of durable topics need on one instance.
+ *
+ * @param hasTables tells whether the store can be used, and throws while that is unknown
+ * @param handlers runs the listeners
+ * @param patience how long messages are kept for an instance that is silent, although others have handled them
+ * @param retention how long messages are kept on a topic without listeners
+ */
+public record DurableContext(
+        ProcessId self,
+        PayloadCodec codec,
+        DurableStore store,
+        BooleanSupplier hasTables,
+        Observers<MessageObserver> observers,
+        DeadLetters deadLetters,
+        Executor handlers,
+        TimeSource time,
+        Scheduler scheduler,
+        Duration patience,
+        Duration retention) {}

@@ -1,0 +1,4 @@
+package io.coordination.durable;
+
+/** The tables of the durable topics of one application and cluster. All times in them are microseconds of the database's clock. */
+public record DurableStore(TopicLog log, Cursors cursors, Deliveries deliveries, DeadLetterStore deadLetters) {}

@@ -1,0 +1,162 @@
+package io.coordination.durable;
+
+import io.coordination.causal.Subscriber;
+import io.coordination.durable.Cursor.Kind;
+import io.coordination.durable.Cursors.Changes;
+import io.coordination.durable.Retention.Registration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One durable topic on this instance: it gives positions to committed messages, wakes the listeners, and deletes handled messages. */
+final class DurableTopic {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.durable");
+    private static final int PAGE = 512;
+
+    final String name;
+    final List<LogListener> listeners = new CopyOnWriteArrayList<>();
+
+    private final DurableContext context;
+    private final DurableStore store;
+    private final String node;
+    private final LogLinks links;
+    private final SerialTask sequencing;
+    private final SerialTask deleting;
+
+    private volatile boolean isRegistered;
+    private volatile long deleteUpTo;
+
+    DurableTopic(String name, DurableContext context, LogLinks links, Executor executor) {
+        this.name = name;
+        this.context = context;
+        this.store = context.store();
+        this.node = context.self().nodeId();
+        this.links = links;
+        sequencing = new SerialTask("The topic \"" + name + "\"", this::sequence, executor, context);
+        deleting = new SerialTask("The cleanup of the topic \"" + name + "\"", this::delete, executor, context);
+    }
+
+    /** Messages wait for their positions. Does not block. */
+    void committed() {
+        if (isRegistered) {
+            sequencing.request();
+        }
+    }
+
+    private void sequence() {
+        int count = store.log().sequence(name, PAGE);
+        if (count > 0) {
+            wake();
+            links.wakeOthers(name);
+        }
+        if (count == PAGE) {
+            sequencing.request();
+        }
+    }
+
+    void wake() {
+        listeners.forEach(LogListener::wake);
+    }
+
+    private void delete() {
+        if (store.log().delete(name, deleteUpTo, PAGE) == PAGE) {
+            deleting.request();
+        }
+    }
+
+    void register() {
+        List<LogListener> all = List.copyOf(listeners);
+        List<Registration> names = all.stream()
+                .map(listener -> new Registration(listener.calls().name.name(), listener instanceof SharedListener))
+                .toList();
+        AtomicReference<Cursor> head = new AtomicReference<>();
+        List<Cursor> put = store.cursors()
+                .change(name, progress -> {
+                    head.set(progress.cursor(Kind.HEAD));
+                    return Retention.register(progress, node, names);
+                })
+                .put();
+        for (int i = 0; i < all.size(); i++) {
+            all.get(i).registered(put.get(2 * i + 1), put.get(2 * i), Objects.requireNonNull(head.get()));
+        }
+        isRegistered = true;
+        committed();
+    }
+
+    /**
+     * Does what the progress of the topic asks for.
+     *
+     * @param progress null if the topic is not in the database
+     * @param patience microseconds after which a silent instance is forgotten
+     */
+    void check(@Nullable TopicProgress progress, long patience) {
+        if (progress == null
+                || !isRegistered
+                || listeners.stream()
+                        .anyMatch(
+                                listener -> progress.find(listener.calls().name.name(), node)
+                                        .isEmpty())) {
+            register();
+            return;
+        }
+        if (progress.hasUnsequenced()) {
+            committed();
+        }
+        listeners.forEach(listener -> listener.check(progress));
+        deleteUpTo = Math.max(progress.start(), tidy(progress, patience));
+        if (progress.first() <= deleteUpTo) {
+            deleting.request();
+        }
+    }
+
+    /** Returns the new start of the log; 0 if it has not moved. */
+    private long tidy(TopicProgress seen, long patience) {
+        boolean isUnclaimed = seen.listeners().isEmpty() && seen.head() > seen.start();
+        // Such an instance may have listeners, which must not get these messages again after its update
+        boolean isOnlyBroadcast = isUnclaimed && links.hasInstanceOfEarlierRelease();
+        long expired = isOnlyBroadcast ? seen.head() : isUnclaimed ? lastExpired(seen) : 0;
+        if (Retention.tidy(seen, patience, expired).equals(Changes.NONE)) {
+            return 0;
+        }
+        long start =
+                store.cursors().change(name, progress -> Retention.tidy(progress, patience, expired)).put().stream()
+                        .mapToLong(Cursor::position)
+                        .max()
+                        .orElse(0);
+        if (isUnclaimed && !isOnlyBroadcast && start > 0) {
+            log.warn(
+                    "Messages of the durable topic \"{}\" are deleted unhandled, as no listener was registered for it within {}. Start an instance with a listener, or raise coordination.messages.retention.",
+                    name,
+                    context.retention());
+        }
+        return start;
+    }
+
+    private long lastExpired(TopicProgress progress) {
+        long since = progress.now() - TimeUnit.MICROSECONDS.convert(context.retention());
+        return Math.min(progress.head(), store.log().firstSince(name, since).orElse(Long.MAX_VALUE) - 1);
+    }
+
+    /** Ends the work on the topic, and tells the others that this instance has left. */
+    void leave() {
+        Object unused = CompletableFuture.allOf(sequencing.stop(), deleting.stop());
+        if (isRegistered && !listeners.isEmpty()) {
+            Set<String> mayReturn = listeners.stream()
+                    .map(listener -> listener.calls().subscriber)
+                    .filter(subscriber -> subscriber.options().inbox() != null)
+                    .map(Subscriber::name)
+                    .collect(Collectors.toSet());
+            Changes alsoUnused = store.cursors().change(name, progress -> Retention.leave(progress, node, mayReturn));
+        }
+    }
+}

@@ -1,0 +1,243 @@
+package io.coordination.durable;
+
+import io.coordination.ProcessId;
+import io.coordination.causal.ClockOrder;
+import io.coordination.causal.Envelope;
+import io.coordination.causal.Inbox;
+import io.coordination.causal.MessageId;
+import io.coordination.causal.MessageObserver.DropReason;
+import io.coordination.causal.MessageObserver.MessagesSkipped;
+import io.coordination.causal.MessagesStatus.SubscriberProgress;
+import io.coordination.causal.ReceivedMessage;
+import io.coordination.causal.VectorClock;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A listener that gets each message on each instance. It reads the log page by page, and handles one message at a time. The order of
+ * the log is causal, as a message has its position before any listener gets it.
+ */
+final class InstanceListener<T> implements LogListener {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.causal");
+    private static final int PAGE = 128;
+    private static final int SENDERS_IN_CLOCK = 512;
+
+    /** A killed instance repeats the messages of this time, and the one that was running. */
+    private static final long RECORD_EVERY = Duration.ofMillis(100).toNanos();
+
+    private final ListenerCalls<T> calls;
+    private final DurableContext context;
+    private final SerialTask task;
+
+    /** Null until the listener is registered. */
+    private volatile @Nullable Start start;
+
+    private volatile long position;
+    private volatile long head;
+    private volatile int failures;
+    private volatile boolean isHandling;
+
+    // Only in the task
+    private long recorded;
+    private long recordedAt;
+    private long retryAt = Long.MIN_VALUE;
+    private VectorClock clock = VectorClock.empty();
+
+    /**
+     * @param sender stands for the log in an inbox
+     * @param deliveriesUpTo messages up to here may have deliveries, from a time when the listener ran once for the application
+     */
+    private record Start(ProcessId sender, long position, long deliveriesUpTo) {}
+
+    InstanceListener(ListenerCalls<T> calls) {
+        this.calls = calls;
+        this.context = calls.context;
+        this.task = new SerialTask(
+                "The listener \"" + calls.name.name() + "\"", this::handleAll, context.handlers(), context);
+    }
+
+    @Override
+    public ListenerCalls<?> calls() {
+        return calls;
+    }
+
+    @Override
+    public void registered(Cursor own, Cursor ofListener, Cursor ofHead) {
+        if (start == null) {
+            position = own.position();
+            // The time tells this log from those of other applications, and from one in tables that were dropped
+            ProcessId sender =
+                    new ProcessId("topic-" + Integer.toHexString(own.topic().hashCode()), ofHead.seenAt());
+            start = new Start(sender, own.position(), ofListener.position());
+        }
+        wake();
+    }
+
+    @Override
+    public void wake() {
+        task.request();
+    }
+
+    @Override
+    public void check(TopicProgress progress) {
+        head = progress.head();
+        if (head > position) {
+            wake();
+        }
+    }
+
+    private void handleAll() {
+        Start known = start;
+        if (known == null) {
+            return;
+        }
+        recorded = Math.max(recorded, known.position());
+        try {
+            boolean hasMore = true;
+            while (hasMore && !isWaiting()) {
+                hasMore = handlePage(known);
+            }
+        } finally {
+            record(known);
+        }
+    }
+
+    private boolean isWaiting() {
+        long now = context.time().nanos();
+        long left = Math.max(retryAt, now) - now;
+        if (left > 0) {
+            task.requestAfter(Duration.ofNanos(left));
+        }
+        return left > 0 || task.isStopped();
+    }
+
+    /** Returns whether there may be more to do. */
+    private boolean handlePage(Start known) {
+        List<LogEntry> page = context.store().log().read(calls.name.topic(), position, failures > 0 ? 1 : PAGE);
+        boolean hasMore = page.size() == PAGE || (failures > 0 && !page.isEmpty());
+        for (LogEntry entry : page) {
+            if (entry.position() > position + 1) {
+                skipTo(entry.position() - 1, known);
+            }
+            if (task.isStopped() || (isFor(entry) && !handle(entry, known))) {
+                return true;
+            }
+            position = entry.position();
+            failures = 0;
+            if (context.time().nanos() - recordedAt >= RECORD_EVERY) {
+                record(known);
+            }
+        }
+        return hasMore;
+    }
+
+    private void skipTo(long last, Start known) {
+        MessagesSkipped skipped = new MessagesSkipped(known.sender(), position + 1, last, true);
+        log.warn(
+                "{} is not given {} messages of topic {}. This instance was silent for longer than coordination.messages.patience, and other instances have handled them.",
+                calls.name.name(),
+                last - position,
+                calls.name.topic());
+        context.observers().tell(observer -> observer.skipped(skipped));
+        position = last;
+        failures = 0;
+    }
+
+    private boolean isFor(LogEntry entry) {
+        String node = entry.redelivery() == null ? "" : entry.redelivery().node();
+        return calls.isFor(entry)
+                && (node.isEmpty() || node.equals(context.self().nodeId()));
+    }
+
+    /** Returns whether the message is handled or stored as a dead letter. */
+    private boolean handle(LogEntry entry, Start known) {
+        int attempt = failures + 1;
+        VectorClock next = clockOf(entry.id());
+        ReceivedMessage<T> message;
+        try {
+            message = calls.read(entry, next, attempt, clock.sum() == 0 ? null : ClockOrder.AFTER);
+        } catch (Throwable unreadable) {
+            return giveUp(entry, 0, unreadable);
+        }
+        long begin = context.time().nanos();
+        isHandling = true;
+        try {
+            call(message, entry, known);
+        } catch (Throwable failure) {
+            // If the letter cannot be stored, the last attempt is repeated after the pause
+            retryAt = context.time().nanos()
+                    + calls.subscriber.options().pauseAfter(attempt).toNanos();
+            if (!calls.failed(entry, attempt, begin, failure)) {
+                return giveUp(entry, attempt, failure);
+            }
+            failures = attempt;
+            return false;
+        } finally {
+            isHandling = false;
+        }
+        clock = next;
+        calls.handled(entry, begin);
+        calls.forgetDeadLetterOf(entry);
+        return true;
+    }
+
+    private VectorClock clockOf(MessageId id) {
+        String sender = id.sender().toString();
+        boolean isFull = clock.get(sender) == 0 && clock.entries().size() >= SENDERS_IN_CLOCK;
+        return (isFull ? VectorClock.empty() : clock).with(sender, Math.max(clock.get(sender), id.number()));
+    }
+
+    private void call(ReceivedMessage<T> message, LogEntry entry, Start known) throws Exception {
+        Inbox inbox = calls.subscriber.options().inbox();
+        if (inbox == null) {
+            calls.call(message);
+            return;
+        }
+        // This node may have recorded a message of release 0.2 under its own id
+        boolean hasOwnId = entry.redelivery() == null && Envelope.isDurable(entry.id());
+        MessageId id = hasOwnId ? entry.id() : new MessageId(known.sender(), entry.position());
+        if (!inbox.handleOnce(calls.name.name(), id, () -> calls.call(message))) {
+            context.observers().tell(observer -> observer.dropped(DropReason.DUPLICATE));
+        }
+    }
+
+    private boolean giveUp(LogEntry entry, int attempts, Throwable cause) {
+        boolean isStored = calls.giveUp(entry, attempts, cause, letter -> {
+            context.store().deadLetters().put(letter);
+            return true;
+        });
+        retryAt = Long.MIN_VALUE;
+        calls.forgetDeadLetterOf(entry);
+        return isStored;
+    }
+
+    private void record(Start known) {
+        long reached = position;
+        if (reached > recorded) {
+            if (recorded < known.deliveriesUpTo()) {
+                context.store().deliveries().clear(calls.name, reached);
+            }
+            context.store().cursors().advance(calls.name, context.self().nodeId(), reached);
+            recorded = reached;
+        }
+        recordedAt = context.time().nanos();
+    }
+
+    @Override
+    public SubscriberProgress progress() {
+        int attempt = failures + (isHandling ? 1 : 0);
+        int running = attempt > 0 ? 1 : 0;
+        int waiting = (int) Math.max(0, Math.min(Integer.MAX_VALUE, head - position - running));
+        return new SubscriberProgress(calls.name.name(), calls.name.topic(), waiting, running, attempt);
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Void> stop() {
+        return task.stop();
+    }
+}

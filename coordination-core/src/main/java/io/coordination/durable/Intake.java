@@ -1,0 +1,68 @@
+package io.coordination.durable;
+
+import io.coordination.ProcessId;
+import io.coordination.causal.Envelope;
+import io.coordination.causal.MessageHandler;
+import io.coordination.causal.MessageId;
+import io.coordination.causal.MessagesStatus.SubscriberProgress;
+import io.coordination.causal.ReceivedMessage;
+import io.coordination.causal.Subscriber;
+import io.coordination.causal.SubscriberOptions;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * Takes the broadcast of a durable topic in place of its listeners, which read the log. Most senders have written their messages there.
+ * It copies those of the others: instances of release 0.2, and those without the tables or with another database.
+ */
+final class Intake implements MessageHandler<Envelope> {
+
+    private static final String PREFIX = "coordination-log-";
+    private static final int KNOWN_WRITERS = 4_096;
+
+    private static final SubscriberOptions UNTIL_STORED = SubscriberOptions.defaults()
+            .withAttempts(Integer.MAX_VALUE)
+            .withBackoff(Duration.ofMillis(250), Duration.ofSeconds(5));
+
+    private final DurableTopics topics;
+
+    /** Only for the subscriber's thread. */
+    private final Set<ProcessId> writers = new HashSet<>();
+
+    private Intake(DurableTopics topics) {
+        this.topics = topics;
+    }
+
+    static Subscriber<Envelope> of(String topic, DurableTopics topics) {
+        String name = PREFIX + UUID.nameUUIDFromBytes(topic.getBytes(StandardCharsets.UTF_8));
+        return Subscriber.of(topic, Envelope.class, new Intake(topics))
+                .withName(name)
+                .withOptions(UNTIL_STORED);
+    }
+
+    static boolean is(SubscriberProgress subscriber) {
+        return subscriber.name().startsWith(PREFIX);
+    }
+
+    @Override
+    public void handle(ReceivedMessage<Envelope> message) {
+        Envelope envelope = message.payload();
+        MessageId id = envelope.id();
+        ProcessId sender = Envelope.process(id.sender());
+        boolean isLogged = Envelope.isDurable(id) && (sender.equals(topics.context.self()) || writers.contains(sender));
+        if (isLogged || envelope.request() != null || !topics.hasTables()) {
+            return;
+        }
+        if (topics.context.store().log().accept(message.topic(), sender, id, envelope.payload())) {
+            topics.committed(message.topic());
+        } else {
+            if (writers.size() == KNOWN_WRITERS) {
+                writers.clear();
+            }
+            writers.add(sender);
+        }
+    }
+}

@@ -1,0 +1,174 @@
+package io.coordination.durable;
+
+import io.coordination.durable.KeyTransaction.Found;
+import io.coordination.durable.KeyTransaction.KeyRow;
+import io.coordination.durable.KeyTransaction.Stored;
+import io.coordination.durable.Poll.Claim;
+import io.coordination.durable.Poll.Release;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers one {@link Poll}: takes keys back, sorts new messages into keys, and leases the keys that are due. It depends only on the
+ * answers of its transaction.
+ */
+final class KeyAssignment {
+
+    private static final long LEASE = micros(Poll.LEASE);
+
+    /** A poll returns about this many stored messages, but at least one of each key. */
+    private static final int MESSAGES = 256;
+
+    private static final int MESSAGES_OF_ONE_KEY = 32;
+
+    private final Poll poll;
+    private final Found found;
+    private final long now;
+
+    /** All rows that are known, with the changes. */
+    private final Map<String, KeyRow> rows = new LinkedHashMap<>();
+
+    private final Map<String, KeyRow> changed = new LinkedHashMap<>();
+    private final Set<String> deleted = new LinkedHashSet<>();
+
+    private KeyAssignment(Poll poll, Found found) {
+        this.poll = poll;
+        this.found = found;
+        this.now = found.now();
+        found.earliest().forEach(row -> rows.put(row.key(), row));
+        found.named().forEach(row -> rows.put(row.key(), row));
+    }
+
+    /** @param keyOf returns the stored key of a message; null if it is not for this listener */
+    static Poll.Result answer(Poll poll, KeyTransaction transaction, Function<LogEntry, @Nullable String> keyOf) {
+        List<String> named = Stream.concat(poll.releases().stream().map(Release::key), poll.renew().stream())
+                .toList();
+        return new KeyAssignment(poll, transaction.begin(named, poll.wanted() + 1, poll.page()))
+                .assign(transaction, keyOf);
+    }
+
+    private Poll.Result assign(KeyTransaction transaction, Function<LogEntry, @Nullable String> keyOf) {
+        poll.releases().forEach(this::release);
+        poll.renew().forEach(this::renew);
+        List<KeyRow> due = due();
+        List<LogEntry> page = due.size() < poll.wanted() ? found.messages() : List.of();
+        Map<Long, String> deliveries = new LinkedHashMap<>();
+        Map<String, List<LogEntry>> byKey = new LinkedHashMap<>();
+        for (LogEntry entry : page) {
+            String key = keyOf.apply(entry);
+            if (key != null) {
+                deliveries.put(entry.position(), key);
+                byKey.computeIfAbsent(key, unused -> new ArrayList<>()).add(entry);
+            }
+        }
+        Stored stored = transaction.read(
+                List.copyOf(byKey.keySet()),
+                due.stream().map(KeyRow::key).toList(),
+                Math.max(1, Math.min(MESSAGES_OF_ONE_KEY, MESSAGES / Math.max(1, due.size()))));
+        List<Claim> claims = new ArrayList<>();
+        due.forEach(row -> claim(row, stored.deliveries().getOrDefault(row.key(), List.of()), claims));
+        // The messages of a key that has a row wait behind its earlier ones
+        byKey.keySet().removeIf(key -> stored.existing().contains(key) && !deleted.contains(key));
+        addKeys(byKey, claims);
+        long cursor = page.isEmpty() ? 0 : page.get(page.size() - 1).position();
+        transaction.write(cursor, deliveries, List.copyOf(changed.values()), List.copyOf(deleted));
+        boolean isPageFull = !page.isEmpty() && page.size() == poll.page();
+        boolean hasMore = isPageFull || page.size() < found.messages().size() || poll.page() == 0;
+        return new Poll.Result(
+                claims, hasMore ? Duration.ZERO : untilNext(), isPageFull && claims.size() < poll.wanted());
+    }
+
+    private void release(Release release) {
+        KeyRow row = own(release.key());
+        if (row == null) {
+            return;
+        }
+        if (row.first() == release.position()) {
+            put(new KeyRow(
+                    row.key(), "", now + micros(release.pause()), release.position(), release.attempts(), row.first()));
+        } else {
+            put(row.with("", now));
+        }
+    }
+
+    private void renew(String key) {
+        KeyRow row = own(key);
+        if (row != null) {
+            put(row.with(poll.owner(), now + LEASE));
+        }
+    }
+
+    /** Null if another instance has taken the key over. */
+    private @Nullable KeyRow own(String key) {
+        KeyRow row = rows.get(key);
+        return row != null && row.owner().equals(poll.owner()) ? row : null;
+    }
+
+    /** Returns the keys to be claimed. Deletes those that have no deliveries and no lease. */
+    private List<KeyRow> due() {
+        List<KeyRow> due = rows.values().stream()
+                .filter(row -> row.dueAt() <= now && !poll.held().contains(row.key()))
+                .sorted(Comparator.comparingLong(KeyRow::dueAt))
+                .toList();
+        for (KeyRow row : due) {
+            if (row.first() == 0) {
+                rows.remove(row.key());
+                changed.remove(row.key());
+                deleted.add(row.key());
+            }
+        }
+        return due.stream().filter(row -> row.first() != 0).limit(poll.wanted()).toList();
+    }
+
+    private void addKeys(Map<String, List<LogEntry>> byKey, List<Claim> claims) {
+        // Earlier keys get earlier times, so that they are claimed first
+        long dueAt = now - byKey.size();
+        for (Map.Entry<String, List<LogEntry>> each : byKey.entrySet()) {
+            KeyRow row = new KeyRow(
+                    each.getKey(), "", ++dueAt, 0, 0, each.getValue().get(0).position());
+            deleted.remove(row.key());
+            put(row);
+            if (claims.size() < poll.wanted() && !poll.held().contains(row.key())) {
+                claim(row, each.getValue(), claims);
+            }
+        }
+    }
+
+    private void claim(KeyRow row, List<LogEntry> messages, List<Claim> claims) {
+        put(row.with(poll.owner(), now + LEASE));
+        boolean hasFailed = !messages.isEmpty() && messages.get(0).position() == row.failedPosition();
+        claims.add(new Claim(row.key(), messages, hasFailed ? row.attempts() : 0));
+    }
+
+    private void put(KeyRow row) {
+        rows.put(row.key(), row);
+        changed.put(row.key(), row);
+    }
+
+    private @Nullable Duration untilNext() {
+        // Rows that were not read are due after the last one that was
+        List<KeyRow> earliest = found.earliest();
+        Stream<KeyRow> unread = earliest.size() > poll.wanted() && !deleted.isEmpty()
+                ? Stream.of(earliest.get(earliest.size() - 1))
+                : Stream.empty();
+        return Stream.concat(rows.values().stream().filter(row -> !poll.held().contains(row.key())), unread)
+                .map(row -> Duration.of(Math.max(0, row.dueAt() - now), ChronoUnit.MICROS))
+                .min(Comparator.naturalOrder())
+                .orElse(null);
+    }
+
+    private static long micros(Duration duration) {
+        return TimeUnit.MICROSECONDS.convert(duration);
+    }
+}

@@ -1,0 +1,183 @@
+package io.coordination.durable;
+
+import io.coordination.time.Scheduler.Scheduled;
+import io.coordination.causal.ClockOrder;
+import io.coordination.causal.DeadLetter;
+import io.coordination.causal.ReceivedMessage;
+import io.coordination.causal.Subscriber;
+import io.coordination.causal.VectorClock;
+import io.coordination.channel.Body;
+import io.coordination.runtime.RunningBody;
+import java.lang.reflect.Type;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Passes messages of the log to one subscriber, and reports the outcomes. Safe for any thread. */
+final class ListenerCalls<T> {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.causal");
+    private static final int LONGEST_ERROR = 2_000;
+
+    final Subscriber<T> subscriber;
+    final ListenerName name;
+    final DurableContext context;
+
+    private final Predicate<Body> otherKinds;
+    private final BiConsumer<String, Throwable> causes;
+    private final Set<RunningBody> running = ConcurrentHashMap.newKeySet();
+
+    /**
+     * @param ofTopic the types of all subscribers of the topic
+     * @param causes takes the id of each new dead letter with its exception
+     */
+    ListenerCalls(
+            Subscriber<T> subscriber,
+            List<Type> ofTopic,
+            DurableContext context,
+            BiConsumer<String, Throwable> causes) {
+        this.subscriber = subscriber;
+        this.name = new ListenerName(subscriber.topic(), subscriber.name());
+        this.context = context;
+        this.causes = causes;
+        this.otherKinds = context.codec().otherKinds(subscriber.type(), ofTopic);
+    }
+
+    /** False for the dead letter of another listener, and for a payload of the kind that another one has declared. */
+    boolean isFor(LogEntry entry) {
+        if (entry.redelivery() != null) {
+            return entry.redelivery().listener().equals(name.name());
+        }
+        try {
+            return !otherKinds.test(entry.payload());
+        } catch (RuntimeException unreadable) {
+            // Reading fails too, and makes it a dead letter
+            return true;
+        }
+    }
+
+    @SuppressWarnings("unchecked") // The codec returns the type that the subscriber has declared
+    ReceivedMessage<T> read(LogEntry entry, VectorClock clock, int attempt, @Nullable ClockOrder toPrevious)
+            throws Exception {
+        Body body = entry.payload();
+        Object payload = subscriber.type() == Body.class
+                ? body
+                : context.codec().read(body.array(), body.offset(), body.length(), subscriber.type());
+        return new ReceivedMessage<>(name.topic(), (T) payload, entry.id(), clock, attempt, toPrevious);
+    }
+
+    /** Calls the handler, and interrupts it after its timeout. */
+    void call(ReceivedMessage<T> message) throws Exception {
+        RunningBody body = new RunningBody();
+        running.add(body);
+        Scheduled timeout = context.scheduler()
+                .at(context.time().nanos() + subscriber.options().timeout().toNanos(), body::interrupt);
+        try {
+            subscriber.handler().handle(message);
+        } finally {
+            timeout.cancel();
+            body.leave();
+            running.remove(body);
+        }
+    }
+
+    void interruptAll() {
+        running.forEach(RunningBody::interrupt);
+    }
+
+    boolean isRunning() {
+        return !running.isEmpty();
+    }
+
+    /** A handler that has called {@link System#exit} never returns. */
+    boolean isExiting() {
+        return running.stream().anyMatch(RunningBody::isExiting);
+    }
+
+    void handled(LogEntry entry, long begin) {
+        Duration took = since(begin);
+        log.debug("{} has handled {} in {}", name.name(), entry.id(), took);
+        context.observers().tell(observer -> observer.handled(name.name(), entry.id(), took));
+    }
+
+    /** Returns whether attempts are left. */
+    boolean failed(LogEntry entry, int attempt, long begin, Throwable cause) {
+        Duration took = since(begin);
+        log.warn("{} has failed to handle {} (attempt {}, after {})", name.name(), entry.id(), attempt, took, cause);
+        context.observers().tell(observer -> observer.failed(name.name(), entry.id(), attempt, took, cause));
+        return attempt < subscriber.options().attempts();
+    }
+
+    private Duration since(long begin) {
+        return Duration.ofNanos(context.time().nanos() - begin);
+    }
+
+    /**
+     * Makes a message a dead letter.
+     *
+     * @param store returns whether it has stored the letter
+     * @return the result of {@code store}
+     */
+    boolean giveUp(LogEntry entry, int attempts, Throwable cause, Predicate<StoredDeadLetter> store) {
+        String node = context.self().nodeId();
+        // The same for each try of this node, so that a repeated write stores one letter
+        String identity = String.join(
+                "\n", name.topic(), name.name(), node, entry.id().toString(), String.valueOf(entry.position()));
+        String id = UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8))
+                .toString();
+        String error = cause.toString();
+        StoredDeadLetter stored = new StoredDeadLetter(
+                id,
+                name.topic(),
+                name.name(),
+                node,
+                entry.id(),
+                entry.payload(),
+                attempts,
+                error.substring(0, Math.min(error.length(), LONGEST_ERROR)),
+                Instant.EPOCH.plus(context.time().micros(), ChronoUnit.MICROS));
+        causes.accept(id, cause);
+        if (!store.test(stored)) {
+            return false;
+        }
+        log.error(
+                "{} has given up {} of topic {}: {}. It is stored as a dead letter, and later messages are handled. Correct the cause, then redeliver or discard it.",
+                name.name(),
+                entry.id(),
+                name.topic(),
+                attempts == 0
+                        ? "its payload or its key cannot be read"
+                        : "its handler has failed " + attempts + " times",
+                cause);
+        DeadLetter letter = new DeadLetter(name.name(), name.topic(), entry.id(), entry.payload(), attempts, cause);
+        context.observers().tell(observer -> observer.deadLetter(letter));
+        try {
+            context.deadLetters().take(letter);
+        } catch (Throwable failure) {
+            log.error(
+                    "The DeadLetters of the application have failed with {}. It stays in the database.",
+                    entry.id(),
+                    failure);
+            context.observers().tell(observer -> observer.deadLetterNotTaken(letter, failure));
+        }
+        return true;
+    }
+
+    /** Deletes the dead letter that a finished message has redelivered. */
+    void forgetDeadLetterOf(LogEntry entry) {
+        if (entry.redelivery() != null) {
+            boolean unused =
+                    context.store().deadLetters().delete(entry.redelivery().deadLetter());
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package io.coordination.durable;
+
+import io.coordination.channel.Body;
+import io.coordination.channel.Channel;
+import io.coordination.channel.Destination;
+import io.coordination.channel.Lane;
+import io.coordination.channel.Member;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Tells other instances of new messages in the log. A lost wake-up only delays them until their next look. */
+final class LogLinks {
+
+    private static final Destination WAKE_UPS = new Destination("durable-topics");
+
+    /** Every release has this receiver, but 0.1 and 0.2 do not name it. */
+    private static final Destination MESSAGES = new Destination("messages");
+
+    private final @Nullable Channel channel;
+
+    LogLinks(@Nullable Channel channel) {
+        this.channel = channel;
+    }
+
+    /** To be called before the links open. Others see from it that this instance reads the log. */
+    void receive(Consumer<String> topics) {
+        if (channel != null) {
+            channel.receive(WAKE_UPS, (from, body) -> topics.accept(new String(body.bytes(), StandardCharsets.UTF_8)));
+        }
+    }
+
+    void wakeOthers(String topic) {
+        if (channel != null) {
+            Body body = Body.of(topic.getBytes(StandardCharsets.UTF_8));
+            for (Member member : channel.members()) {
+                if (member.linked() != null && channel.hasReceiver(member.node(), WAKE_UPS)) {
+                    boolean unused = channel.send(member.node(), Lane.DATA, WAKE_UPS, body);
+                }
+            }
+        }
+    }
+
+    /** Whether a linked instance gets durable messages only through the broadcast. */
+    boolean hasInstanceWithoutLog() {
+        return hasInstanceWithout(WAKE_UPS);
+    }
+
+    boolean hasInstanceOfEarlierRelease() {
+        return hasInstanceWithout(MESSAGES);
+    }
+
+    private boolean hasInstanceWithout(Destination destination) {
+        Channel links = channel;
+        return links != null
+                && links.members().stream()
+                        .anyMatch(member -> member.linked() != null && !links.hasReceiver(member.node(), destination));
+    }
+}

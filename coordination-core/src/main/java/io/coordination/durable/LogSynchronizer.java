@@ -1,0 +1,216 @@
+package io.coordination.durable;
+
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.Guarantee;
+import io.coordination.causal.MessageId;
+import io.coordination.causal.MessagesStatus;
+import io.coordination.causal.MessagesStatus.SubscriberProgress;
+import io.coordination.causal.PublishOptions;
+import io.coordination.causal.StateTransfer;
+import io.coordination.causal.Subscriber;
+import io.coordination.durable.TopicLog.Added;
+import io.coordination.runtime.InterruptibleThread;
+import java.lang.reflect.Type;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets the subscribers of durable topics read the log, and leaves all else to the broadcast. That includes subscribers that come after
+ * the start, whose names may never return, and those with a {@link StateTransfer}, whose snapshots follow the broadcast.
+ */
+final class LogSynchronizer implements CrossInstanceSynchronizer {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.durable");
+    private static final Duration FOR_HANDLERS = Duration.ofSeconds(5);
+    private static final Duration FOR_DATABASE = Duration.ofSeconds(1);
+
+    private final CrossInstanceSynchronizer broadcast;
+    private final DurableTopics topics;
+    private final LoggedOutbox outbox;
+    private final Backlogs backlogs;
+
+    /** The subscribers that read the log, by name. */
+    private final Map<String, Subscriber<?>> subscribers = new ConcurrentSkipListMap<>();
+
+    private final AtomicBoolean isStarted = new AtomicBoolean();
+    private final AtomicBoolean isClosed = new AtomicBoolean();
+
+    LogSynchronizer(CrossInstanceSynchronizer broadcast, DurableTopics topics, LoggedOutbox outbox, Backlogs backlogs) {
+        this.broadcast = broadcast;
+        this.topics = topics;
+        this.outbox = outbox;
+        this.backlogs = backlogs;
+    }
+
+    @Override
+    public CompletionStage<MessageId> publish(String topic, Object payload, PublishOptions options) {
+        CompletionStage<MessageId> sent;
+        Added added;
+        try {
+            sent = broadcast.publish(topic, payload, options);
+        } finally {
+            added = outbox.takeAdded();
+        }
+        return added == null ? sent : confirmed(sent, added.row().key(), added.id(), topic, options);
+    }
+
+    private CompletionStage<MessageId> confirmed(
+            CompletionStage<MessageId> sent, String key, MessageId id, String topic, PublishOptions options) {
+        return options.guarantee() == Guarantee.HANDLED
+                ? sent.thenCompose(unused -> topics.confirmations.handled(topic, key, id, options.confirmWithin()))
+                : sent.thenApply(unused -> id);
+    }
+
+    @Override
+    public Subscription subscribe(Subscriber<?> subscriber) {
+        String name = subscriber.name();
+        boolean readsLog =
+                !isStarted.get() && topics.byName.containsKey(subscriber.topic()) && subscriber.transfer() == null;
+        if (!readsLog && subscriber.handler() instanceof OncePerApplication) {
+            throw new IllegalArgumentException(
+                    "The subscriber \"" + name
+                            + "\" runs once for the application. It must subscribe to a durable topic, before the start, and without a state transfer.");
+        }
+        if (subscribers.containsKey(name)
+                || (readsLog
+                        && broadcast.status().subscribers().stream()
+                                .anyMatch(other -> other.name().equals(name)))) {
+            throw new IllegalArgumentException(
+                    "There is a subscriber \"" + name + "\" already. Give this one another name.");
+        }
+        if (!readsLog) {
+            return broadcast.subscribe(subscriber);
+        }
+        subscribers.put(name, subscriber);
+        return () -> unsubscribe(subscriber);
+    }
+
+    private void unsubscribe(Subscriber<?> subscriber) {
+        subscribers.remove(subscriber.name(), subscriber);
+        for (DurableTopic topic : topics.byName.values()) {
+            for (LogListener listener : topic.listeners) {
+                if (listener.calls().subscriber.equals(subscriber) && topic.listeners.remove(listener)) {
+                    Object unused = listener.stop();
+                }
+            }
+        }
+    }
+
+    @Override
+    public void start() {
+        if (isStarted.getAndSet(true) || isClosed.get()) {
+            return;
+        }
+        for (DurableTopic topic : topics.byName.values()) {
+            List<Subscriber<?>> ofTopic = subscribers.values().stream()
+                    .filter(each -> each.topic().equals(topic.name))
+                    .toList();
+            List<Type> types = ofTopic.stream().map(Subscriber::type).distinct().toList();
+            ofTopic.forEach(subscriber -> topic.listeners.add(listener(subscriber, types)));
+            Subscription unused = broadcast.subscribe(Intake.of(topic.name, topics));
+        }
+        topics.start();
+        broadcast.start();
+    }
+
+    private <T> LogListener listener(Subscriber<T> subscriber, List<Type> ofTopic) {
+        ListenerCalls<T> calls = new ListenerCalls<>(subscriber, ofTopic, topics.context, backlogs::remember);
+        if (subscriber.handler() instanceof OncePerApplication<T> handler) {
+            return new SharedListener<>(calls, handler, topics.executor);
+        }
+        if (subscriber.options().concurrency() > 1) {
+            log.info(
+                    "The listener \"{}\" handles one message at a time, as its topic is durable. With oncePerApplication and a key it handles several.",
+                    subscriber.name());
+        }
+        if (!topics.isKnownToHaveTables()) {
+            Fallback.subscribe(subscriber, broadcast, topics);
+        }
+        return new InstanceListener<>(calls);
+    }
+
+    @Override
+    public MessagesStatus status() {
+        MessagesStatus status = broadcast.status();
+        Map<String, SubscriberProgress> all = new TreeMap<>();
+        status.subscribers().stream().filter(each -> !Intake.is(each)).forEach(each -> all.put(each.name(), each));
+        if (!topics.lacksTables()) {
+            topics.all().map(LogListener::progress).forEach(each -> all.put(each.name(), each));
+        }
+        return new MessagesStatus(
+                status.process(),
+                status.state(),
+                status.clock(),
+                status.members(),
+                List.copyOf(all.values()),
+                status.heldBack(),
+                status.heldBackMessages(),
+                status.bufferedBytes(),
+                status.unhandledMessages(),
+                status.keptBytes());
+    }
+
+    /** The listeners end first, as they may publish. */
+    @Override
+    public CompletionStage<@Nullable Void> finish() {
+        return stopListeners().thenComposeAsync(stopped -> broadcast.finish(), topics.executor);
+    }
+
+    private CompletableFuture<@Nullable Void> stopListeners() {
+        return CompletableFuture.allOf(topics.all().map(this::stop).toArray(CompletableFuture[]::new));
+    }
+
+    /** Waits for running handlers, but only briefly for a database that may be silent. */
+    private CompletableFuture<@Nullable Void> stop(LogListener listener) {
+        CompletableFuture<@Nullable Void> stopped = listener.stop().copy();
+        if (listener.calls().isExiting()) {
+            stopped.complete(null);
+        }
+        giveUpWhenIdle(listener, stopped, false);
+        return stopped;
+    }
+
+    private void giveUpWhenIdle(LogListener listener, CompletableFuture<@Nullable Void> stopped, boolean wasIdle) {
+        boolean isIdle = !listener.calls().isRunning() || listener.calls().isExiting();
+        if (isIdle && wasIdle) {
+            stopped.complete(null);
+        } else if (!stopped.isDone()) {
+            long at = topics.context.time().nanos() + FOR_DATABASE.toNanos();
+            Object unused = topics.context.scheduler().at(at, () -> giveUpWhenIdle(listener, stopped, isIdle));
+        }
+    }
+
+    @Override
+    public void close() {
+        if (isClosed.getAndSet(true)) {
+            return;
+        }
+        await(stopListeners(), FOR_HANDLERS);
+        topics.all().forEach(listener -> listener.calls().interruptAll());
+        CompletableFuture<@Nullable Void> left = topics.leave();
+        broadcast.close();
+        await(left, FOR_DATABASE);
+    }
+
+    private static void await(CompletableFuture<?> end, Duration timeout) {
+        try {
+            Object unused = end.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException | ExecutionException late) {
+            log.debug("The shutdown goes on. Other instances handle the messages that are left.", late);
+        } catch (InterruptedException interrupted) {
+            InterruptibleThread.interruptAgain();
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package io.coordination.durable;
+
+import io.coordination.ProcessId;
+import io.coordination.causal.MessageId;
+import io.coordination.causal.Outbox;
+import io.coordination.channel.Body;
+import io.coordination.durable.TopicLog.Added;
+import io.coordination.durable.TopicLog.Originals;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** An outbox whose messages are also written into the log, if its tables exist. */
+final class LoggedOutbox implements Outbox {
+
+    private final Outbox outbox;
+    private final DurableTopics topics;
+    private final TopicLog log;
+
+    /** The message that the calling thread has just published. */
+    private final ThreadLocal<Added> added = new ThreadLocal<>();
+
+    LoggedOutbox(Outbox outbox, DurableTopics topics) {
+        this.outbox = outbox;
+        this.topics = topics;
+        this.log = topics.context.store().log();
+    }
+
+    @Override
+    public Row add(ProcessId owner, String topic, Body payload) {
+        if (!topics.hasTables()) {
+            return outbox.add(owner, topic, payload);
+        }
+        Added message = log.add(owner, topic, payload, () -> topics.committed(topic));
+        added.set(message);
+        return message.row();
+    }
+
+    /** Returns the message of the calling thread's last {@link #add}, once; null if it is not in the log. */
+    @Nullable
+    Added takeAdded() {
+        Added message = added.get();
+        added.remove();
+        return message;
+    }
+
+    /** Receivers would copy the messages of an unknown process into the log again. */
+    @Override
+    public Set<String> claim(List<Row> messages, ProcessId owner, List<MessageId> ids) {
+        topics.announce();
+        return outbox.claim(messages, owner, ids);
+    }
+
+    /** Only asked for an owner that has ended. */
+    @Override
+    public List<Row> first(ProcessId owner, int most) {
+        if (topics.hasTables()) {
+            log.adopt(owner, topics.links.hasInstanceWithoutLog() ? Originals.KEEP : Originals.REMOVE);
+        }
+        return outbox.first(owner, most);
+    }
+
+    @Override
+    public void remove(Collection<String> keys) {
+        outbox.remove(keys);
+    }
+
+    @Override
+    public Map<ProcessId, Long> owners() {
+        return outbox.owners();
+    }
+
+    @Override
+    public Set<ProcessId> senders() {
+        return outbox.senders();
+    }
+
+    @Override
+    public long size() {
+        return outbox.size();
+    }
+}

@@ -1,0 +1,107 @@
+package io.coordination.durable;
+
+import io.coordination.durable.Cursor.Kind;
+import io.coordination.durable.Cursors.Changes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Decides where listeners begin in the log of a topic, and which messages may be deleted. Pure. */
+final class Retention {
+
+    private Retention() {}
+
+    /** A listener of this instance. */
+    record Registration(String listener, boolean isOnce) {}
+
+    /**
+     * Registers the listeners of a node. The first listeners of a topic get the messages that were kept, and later ones only new
+     * messages. A new instance begins with the first message that no instance has handled.
+     */
+    static Changes register(TopicProgress progress, String node, List<Registration> listeners) {
+        long ofNewListener = progress.listeners().isEmpty() ? progress.start() : progress.head();
+        List<Cursor> put = new ArrayList<>();
+        for (Registration each : listeners) {
+            String name = each.listener();
+            long position = progress.find(name, "").map(Cursor::position).orElse(ofNewListener);
+            Cursor listener = new Cursor(
+                    each.isOnce() ? Kind.ONCE : Kind.EACH, progress.topic(), name, "", position, progress.now());
+            long ofInstance = progress.find(name, node)
+                    .filter(instance -> instance.kind() == Kind.READER)
+                    .map(Cursor::position)
+                    .orElse(progress.handledBy(listener));
+            put.add(listener);
+            put.add(new Cursor(
+                    each.isOnce() ? Kind.WORKER : Kind.READER,
+                    progress.topic(),
+                    name,
+                    node,
+                    ofInstance,
+                    progress.now()));
+        }
+        return new Changes(put, List.of());
+    }
+
+    /**
+     * Removes the cursors of a node that stops.
+     *
+     * @param mayReturn the listeners whose cursors stay as those of a killed instance do
+     */
+    static Changes leave(TopicProgress progress, String node, Set<String> mayReturn) {
+        Map<Boolean, List<Cursor>> own = progress.cursors().stream()
+                .filter(cursor -> cursor.isInstance() && cursor.node().equals(node))
+                .map(cursor -> new Cursor(
+                        cursor.kind(),
+                        cursor.topic(),
+                        cursor.listener(),
+                        node,
+                        cursor.position(),
+                        progress.now() - TopicProgress.SILENCE))
+                .collect(Collectors.partitioningBy(cursor -> mayReturn.contains(cursor.listener())));
+        return new Changes(own.getOrDefault(true, List.of()), own.getOrDefault(false, List.of()));
+    }
+
+    /**
+     * Moves the start past the messages that all listeners and instances have handled.
+     *
+     * @param patience microseconds after which a silent instance is forgotten
+     * @param expired the position up to which messages may go although the topic has no listener
+     */
+    static Changes tidy(TopicProgress progress, long patience, long expired) {
+        List<Cursor> silent = new ArrayList<>();
+        long handled = progress.listeners().isEmpty() ? expired : progress.head();
+        for (Cursor cursor : progress.cursors()) {
+            if (cursor.isListener()) {
+                handled = Math.min(handled, progress.handledBy(cursor));
+            } else if (cursor.isInstance() && progress.now() - cursor.seenAt() - TopicProgress.SILENCE > patience) {
+                silent.add(cursor);
+            } else if (cursor.kind() == Kind.READER) {
+                handled = Math.min(handled, cursor.position());
+            }
+        }
+        return new Changes(
+                handled > progress.start() ? List.of(progress.cursor(Kind.START).at(handled)) : List.of(), silent);
+    }
+
+    /** Removes a listener. If it was the last one, its backlog is not kept for the next. */
+    static Changes retire(TopicProgress progress, String listener) {
+        requireStopped(progress, listener);
+        List<Cursor> delete = progress.cursors().stream()
+                .filter(cursor -> (cursor.isListener() || cursor.isInstance())
+                        && cursor.listener().equals(listener))
+                .toList();
+        boolean isLast = !delete.isEmpty() && delete.containsAll(progress.listeners());
+        return new Changes(isLast ? List.of(progress.cursor(Kind.START).at(progress.head())) : List.of(), delete);
+    }
+
+    static void requireStopped(TopicProgress progress, String listener) {
+        List<String> nodes =
+                progress.running(listener).stream().map(Cursor::node).sorted().toList();
+        if (!nodes.isEmpty()) {
+            throw new IllegalStateException("The listener \"" + listener + "\" of the topic \"" + progress.topic()
+                    + "\" cannot be retired, as it runs on " + nodes + ". Remove it from the application first.");
+        }
+    }
+}

@@ -1,0 +1,208 @@
+package io.coordination.durable;
+
+import io.coordination.causal.MessageId;
+import io.coordination.causal.MessageObserver.DropReason;
+import io.coordination.causal.MessagesStatus.SubscriberProgress;
+import io.coordination.causal.ReceivedMessage;
+import io.coordination.causal.VectorClock;
+import io.coordination.durable.Dispatcher.Call;
+import io.coordination.durable.Dispatcher.Outcome;
+import io.coordination.runtime.Stepper;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** A listener that runs once for the application. It takes the steps of a {@link Dispatcher}, and carries out its polls and calls. */
+final class SharedListener<T> implements LogListener {
+
+    private final ListenerCalls<T> calls;
+    private final OncePerApplication<T> handler;
+    private final DurableContext context;
+    private final Deliveries deliveries;
+    private final Executor polls;
+    private final Outage pollOutage;
+    private final Outage callOutage;
+    private final Stepper stepper;
+    private final CompletableFuture<@Nullable Void> finished = new CompletableFuture<>();
+
+    /** Only in steps. */
+    private final Dispatcher dispatcher;
+
+    private volatile boolean isRegistered;
+
+    SharedListener(ListenerCalls<T> calls, OncePerApplication<T> handler, Executor polls) {
+        this.calls = calls;
+        this.handler = handler;
+        this.context = calls.context;
+        this.deliveries = context.store().deliveries();
+        this.polls = polls;
+        pollOutage = new Outage("The listener \"" + calls.name.name() + "\"");
+        callOutage = new Outage("The transaction of the listener \"" + calls.name.name() + "\"");
+        dispatcher = new Dispatcher(context.self().toString(), calls.subscriber.options());
+        stepper = new Stepper(context.time(), context.scheduler(), this::settle);
+    }
+
+    @Override
+    public ListenerCalls<?> calls() {
+        return calls;
+    }
+
+    @Override
+    public void registered(Cursor own, Cursor ofListener, Cursor head) {
+        isRegistered = true;
+        wake();
+    }
+
+    @Override
+    public void wake() {
+        if (isRegistered) {
+            stepper.act(dispatcher::wake);
+        }
+    }
+
+    @Override
+    public void check(TopicProgress progress) {
+        String name = calls.name.name();
+        boolean hasNew = progress.find(name, "")
+                .filter(cursor -> cursor.position() < progress.head())
+                .isPresent();
+        if (hasNew || progress.pendingOf(name).dueAt() <= progress.now()) {
+            wake();
+        }
+    }
+
+    /** Ends each step. Returns when the next one is due. */
+    private long settle(long now) {
+        for (Call call = dispatcher.nextCall(now); call != null; call = dispatcher.nextCall(now)) {
+            Call next = call;
+            start(context.handlers(), () -> run(next), at -> dispatcher.ended(next, Outcome.UNAVAILABLE, at));
+        }
+        Poll poll = dispatcher.nextPoll(now);
+        if (poll != null) {
+            start(polls, () -> send(poll), dispatcher::pollFailed);
+        }
+        if (dispatcher.isFinished()) {
+            stepper.afterwards(() -> finished.complete(null));
+        }
+        return dispatcher.due();
+    }
+
+    private void start(Executor executor, Runnable task, LongConsumer withoutThread) {
+        stepper.afterwards(() -> {
+            try {
+                executor.execute(task);
+            } catch (RuntimeException | Error noThread) {
+                callOutage.failed(noThread, context.time().nanos());
+                stepper.act(withoutThread);
+            }
+        });
+    }
+
+    private void send(Poll poll) {
+        Poll.Result result;
+        try {
+            result = deliveries.exclusively(
+                    calls.name, transaction -> KeyAssignment.answer(poll, transaction, this::keyOf));
+            pollOutage.succeeded();
+        } catch (RuntimeException | Error failure) {
+            pollOutage.failed(failure, context.time().nanos());
+            stepper.act(dispatcher::pollFailed);
+            return;
+        }
+        stepper.act(now -> dispatcher.polled(result, now));
+    }
+
+    /** A message without a key gets one of its own. */
+    private @Nullable String keyOf(LogEntry entry) {
+        if (!calls.isFor(entry)) {
+            return null;
+        }
+        String key;
+        try {
+            key = handler.key(read(entry, 1));
+        } catch (Throwable unreadable) {
+            // Its call fails in the same way, and makes it a dead letter
+            key = null;
+        }
+        return deliveries.keyOf(calls.name, key == null ? "#" + entry.position() : "=" + key);
+    }
+
+    private ReceivedMessage<T> read(LogEntry entry, int attempt) throws Exception {
+        MessageId id = entry.id();
+        return calls.read(entry, VectorClock.empty().with(id.sender().toString(), id.number()), attempt, null);
+    }
+
+    private void run(Call call) {
+        Outcome outcome = outcomeOf(call);
+        stepper.act(now -> dispatcher.ended(call, outcome, now));
+    }
+
+    private Outcome outcomeOf(Call call) {
+        try {
+            Outcome outcome = handle(call.entry(), call.attempt());
+            callOutage.succeeded();
+            if (outcome == Outcome.DONE) {
+                calls.forgetDeadLetterOf(call.entry());
+            }
+            return outcome;
+        } catch (Throwable unavailable) {
+            callOutage.failed(unavailable, context.time().nanos());
+            return Outcome.UNAVAILABLE;
+        }
+    }
+
+    /** Throws if no transaction begins, or a dead letter cannot be stored. */
+    private Outcome handle(LogEntry entry, int attempt) throws Exception {
+        ReceivedMessage<T> message;
+        try {
+            message = read(entry, attempt);
+            String unused = handler.key(message);
+        } catch (Throwable unreadable) {
+            return giveUp(entry, 0, unreadable);
+        }
+        long begin = context.time().nanos();
+        AtomicBoolean wasCalled = new AtomicBoolean();
+        try {
+            boolean isOurs = deliveries.handle(calls.name, entry.position(), () -> {
+                wasCalled.set(true);
+                calls.call(message);
+            });
+            if (!isOurs) {
+                context.observers().tell(observer -> observer.dropped(DropReason.DUPLICATE));
+                return Outcome.LOST;
+            }
+        } catch (Exception | Error failure) {
+            if (!wasCalled.get()) {
+                throw failure;
+            }
+            return calls.failed(entry, attempt, begin, failure) ? Outcome.FAILED : giveUp(entry, attempt, failure);
+        }
+        calls.handled(entry, begin);
+        return Outcome.DONE;
+    }
+
+    private Outcome giveUp(LogEntry entry, int attempts, Throwable cause) {
+        DeadLetterStore store = context.store().deadLetters();
+        return calls.giveUp(entry, attempts, cause, letter -> store.replaceDelivery(entry.position(), letter))
+                ? Outcome.DONE
+                : Outcome.LOST;
+    }
+
+    @Override
+    public SubscriberProgress progress() {
+        return stepper.take(now -> new SubscriberProgress(
+                calls.name.name(),
+                calls.name.topic(),
+                dispatcher.waiting(),
+                dispatcher.running(),
+                dispatcher.highestAttempt()));
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Void> stop() {
+        stepper.act(dispatcher::stop);
+        return finished.whenComplete((done, failure) -> stepper.close());
+    }
+}

@@ -1,0 +1,176 @@
+package io.coordination.jdbc;
+
+import io.coordination.ProcessId;
+import io.coordination.causal.MessageId;
+import io.coordination.durable.Cursor;
+import io.coordination.durable.ListenerName;
+import io.coordination.durable.LogEntry;
+import io.coordination.jdbc.ConnectionPool.Purpose;
+import io.coordination.jdbc.Dialect.Commit;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.springframework.dao.DataAccessException;
+import io.coordination.durable.Cursor.Kind;
+
+/**
+ * The names, ids and connections of the tables of durable topics. Ids are digests that include application and cluster. So each index
+ * begins with a column of its own, and no query plan can choose the wrong one.
+ */
+final class DurableTables {
+
+    /** Begins the id of a redelivery in the log. The id of the dead letter follows. */
+    static final String REDELIVERY = "again:";
+
+    static final String ENTRY_COLUMNS = "l.log_position, l.sender, l.message_number, l.payload, l.id, l.listener, l.node";
+    static final String LOG_COLUMNS = "id, topic_id, log_position, committed_at, sender, message_number, payload";
+    static final String CURSOR_COLUMNS = "id, scope_id, kind, topic, listener, node, log_position, seen_at";
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration BULK_TIMEOUT = Duration.ofMinutes(10);
+
+    final String log;
+    final String cursor;
+    final String delivery;
+    final String key;
+    final String deadLetter;
+    final String scope;
+
+    private final OwnConnections own;
+    private final OwnConnections bulk;
+
+    /** @param connections for short statements */
+    DurableTables(OutboxTable outbox, String cluster, DataSource application, DataSource connections) {
+        log = outbox.name() + "_log";
+        cursor = outbox.name() + "_cursor";
+        delivery = outbox.name() + "_delivery";
+        key = outbox.name() + "_key";
+        deadLetter = outbox.name() + "_dead_letter";
+        scope = TableFormat.digest(List.of(outbox.application(), cluster)).substring(0, 32);
+        own = new OwnConnections(connections, TIMEOUT);
+        bulk = new OwnConnections(application, BULK_TIMEOUT);
+    }
+
+    String id(String... texts) {
+        return TableFormat.digest(Stream.concat(Stream.of(scope), Stream.of(texts)).toList()).substring(0, 32);
+    }
+
+    /** Also the id of the topic's head. */
+    String topicId(String topic) {
+        return id(topic);
+    }
+
+    String startId(String topic) {
+        return id(topic, "", "");
+    }
+
+    /** With an empty node, the id of the listener name. */
+    String id(ListenerName listener, String node) {
+        return id(listener.topic(), listener.name(), node);
+    }
+
+    String id(Cursor of) {
+        return of.kind() == Kind.HEAD ? topicId(of.topic()) : id(of.topic(), of.listener(), of.node());
+    }
+
+    /** Throws if the database does not answer. */
+    boolean exist() {
+        try {
+            return own.run(jdbc -> {
+                Stream.of(log, cursor, delivery, key, deadLetter).forEach(table -> jdbc.execute("select 1 from " + table + " where 1 = 0"));
+                return !(Dialect.of(jdbc) instanceof OtherDialect);
+            });
+        } catch (DataAccessException failure) {
+            if (SqlErrors.isTableUnusable(failure)) {
+                return false;
+            }
+            throw failure;
+        }
+    }
+
+    /** The statements may be repeated after a deadlock. */
+    <T> T transaction(Commit commit, Function<Statements, T> body) {
+        return transaction(Purpose.OTHER, commit, body);
+    }
+
+    <T> T transaction(Purpose purpose, Commit commit, Function<Statements, T> body) {
+        return own.run(purpose, jdbc -> Statements.inTransaction(jdbc, dialect -> dialect.begin(commit), body));
+    }
+
+    /** For statements that may change millions of rows. */
+    <T> T bulkTransaction(Function<Statements, T> body) {
+        return bulk.run(jdbc -> Statements.inTransaction(jdbc, Dialect::beginBulk, body));
+    }
+
+    /** Runs statements that need no common transaction. */
+    <T> T separately(Function<Statements, T> body) {
+        return own.run(jdbc -> {
+            Statements statements = new Statements(jdbc);
+            statements.dialect.settings(Commit.MAY_BE_LOST).forEach(sql -> statements.execute(new Sql(sql)));
+            T result = body.apply(statements);
+            statements.send();
+            return result;
+        });
+    }
+
+    /** Reads the position of a cursor, and locks its row. */
+    List<Long> lock(Statements statements, String id) {
+        return statements.query(new Sql("select log_position from " + cursor + " where id = ? for update", id), DurableTables::number);
+    }
+
+    /** Runs statements under the lock on the head or the start of a topic. It creates both if they are missing. */
+    <T> T underLock(String topic, String id, Function<Function<Statements, Optional<T>>, Optional<T>> transaction, Function<Statements, T> body) {
+        // The lock comes first: on MariaDB and MySQL, an earlier read would hide the writes of its last holder
+        Function<Statements, Optional<T>> locked = statements -> {
+            List<Long> row = lock(statements, id);
+            statements.send();
+            return row.isEmpty() ? Optional.empty() : Optional.of(body.apply(statements));
+        };
+        return transaction.apply(locked).or(() -> {
+            create(topic);
+            return transaction.apply(locked);
+        }).orElseThrow();
+    }
+
+    /** If two instances create a topic at once, one fails, and finds it at its next attempt. */
+    private void create(String topic) {
+        boolean unused = transaction(Commit.DURABLE, statements -> {
+            if (statements.queryNow(new Sql("select 1 from " + cursor + " where id = ?", topicId(topic)), DurableTables::number).isEmpty()) {
+                for (Kind kind : List.of(Kind.HEAD, Kind.START)) {
+                    statements.execute(new Sql("insert into " + cursor + " (" + CURSOR_COLUMNS + ") values (?, ?, ?, ?, '', '', 0, "
+                                    + statements.dialect.now() + ")" + statements.dialect.unlessPresent(),
+                            kind == Kind.HEAD ? topicId(topic) : startId(topic), scope, kind.name(), topic));
+                }
+            }
+            return true;
+        });
+    }
+
+    /** Deletes rows by their ids. */
+    static Sql delete(Dialect dialect, String table, List<String> ids) {
+        return new Sql(dialect.deleteById(table) + " where ").add(dialect.in("id", ids));
+    }
+
+    static long number(ResultSet row, int index) throws SQLException {
+        return row.getLong(1);
+    }
+
+    static String text(ResultSet row, int index) throws SQLException {
+        return row.getString(1);
+    }
+
+    /** Reads {@link #ENTRY_COLUMNS}. */
+    static LogEntry entry(ResultSet row, int index) throws SQLException {
+        String listener = row.getString(6);
+        return new LogEntry(
+                row.getLong(1),
+                new MessageId(ProcessId.parse(row.getString(2)), row.getLong(3)),
+                JdbcOutbox.decode(row.getString(4)),
+                listener == null ? null : new LogEntry.Redelivery(row.getString(5).substring(REDELIVERY.length()), listener, row.getString(7)));
+    }
+}

@@ -1,0 +1,138 @@
+package io.coordination.jdbc;
+
+import io.coordination.ProcessId;
+import io.coordination.causal.MessageId;
+import io.coordination.durable.DeadLetterStore.Filter;
+import io.coordination.durable.DeadLetterStore;
+import io.coordination.durable.ListenerName;
+import io.coordination.durable.StoredDeadLetter;
+import io.coordination.jdbc.Dialect.Commit;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+/** The dead letters of durable topics in a table. */
+final class JdbcDeadLetters implements DeadLetterStore {
+
+    private static final String COLUMNS = "id, topic, listener, node, sender, message_number, payload, attempts, error, failed_at";
+
+    private final DurableTables tables;
+
+    /** The condition for the letters of this cluster that are not being redelivered. */
+    private final String shown;
+
+    JdbcDeadLetters(DurableTables tables) {
+        this.tables = tables;
+        this.shown = " from " + tables.deadLetter + " d where scope_id = ? and not exists (select 1 from " + tables.log + " l where l.id = concat('"
+                + DurableTables.REDELIVERY + "', d.id))";
+    }
+
+    @Override
+    public void put(StoredDeadLetter letter) {
+        boolean unused = tables.transaction(Commit.DURABLE, statements -> {
+            if (statements.queryNow(new Sql("select 1 from " + tables.deadLetter + " where id = ?", letter.id()), DurableTables::number).isEmpty()) {
+                insert(statements, letter);
+            }
+            return true;
+        });
+    }
+
+    @Override
+    public boolean replaceDelivery(long position, StoredDeadLetter letter) {
+        Sql delete = JdbcDeliveries.delete(tables, tables.id(new ListenerName(letter.topic(), letter.listener()), ""), position);
+        return ifDeleted(delete, statements -> insert(statements, letter));
+    }
+
+    private boolean ifDeleted(Sql delete, Consumer<Statements> then) {
+        return tables.transaction(Commit.DURABLE, statements -> {
+            AtomicInteger deleted = statements.count(delete);
+            statements.send();
+            if (deleted.get() == 1) {
+                then.accept(statements);
+            }
+            return deleted.get() == 1;
+        });
+    }
+
+    private void insert(Statements statements, StoredDeadLetter letter) {
+        statements.execute(new Sql("insert into " + tables.deadLetter + " (scope_id, " + COLUMNS + ") values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                tables.scope, letter.id(), letter.topic(), letter.listener(), letter.node(), letter.message().sender().toString(), letter.message().number(),
+                JdbcOutbox.encode(letter.payload()), letter.attempts(), storable(statements, letter.error()), ChronoUnit.MICROS.between(Instant.EPOCH, letter.failedAt())));
+    }
+
+    /** A letter must not fail for its text. PostgreSQL refuses a zero, and the table may have a small character set. */
+    private String storable(Statements statements, String error) {
+        return statements.format(tables.deadLetter).fit(error.replace('\0', ' '));
+    }
+
+    @Override
+    public List<StoredDeadLetter> find(Filter filter, int maximum) {
+        Sql sql = new Sql("select " + COLUMNS + shown, tables.scope);
+        if (filter.id() != null) {
+            sql.add(" and id = ?", filter.id().replace('\0', ' '));
+        }
+        if (filter.listener() != null) {
+            sql.add(" and listener = ?", filter.listener().replace('\0', ' '));
+        }
+        if (filter.message() != null) {
+            sql.add(" and sender = ? and message_number = ?", filter.message().sender().toString(), filter.message().number());
+        }
+        sql.add(filter.id() != null ? "" : " order by scope_id, failed_at").add(" limit ?", maximum);
+        return tables.separately(statements -> statements.query(sql, JdbcDeadLetters::read));
+    }
+
+    private static StoredDeadLetter read(ResultSet row, int index) throws SQLException {
+        return new StoredDeadLetter(
+                row.getString(1), row.getString(2), row.getString(3), row.getString(4),
+                new MessageId(ProcessId.parse(row.getString(5)), row.getLong(6)),
+                JdbcOutbox.decode(row.getString(7)), row.getInt(8), row.getString(9), Instant.EPOCH.plus(row.getLong(10), ChronoUnit.MICROS));
+    }
+
+    @Override
+    public Map<ListenerName, Long> counts() {
+        Sql sql = new Sql("select topic, listener, count(*)" + shown + " group by topic, listener", tables.scope);
+        List<Map.Entry<ListenerName, Long>> counts = tables.separately(statements ->
+                statements.query(sql, (row, index) -> Map.entry(new ListenerName(row.getString(1), row.getString(2)), row.getLong(3))));
+        return counts.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    @Override
+    public @Nullable String copyToLog(StoredDeadLetter letter, String node) {
+        String key = DurableTables.REDELIVERY + letter.id();
+        boolean isNew = tables.transaction(Commit.DURABLE, statements -> {
+            boolean isMissing = statements.queryNow(new Sql("select 1 from " + tables.log + " where id = ?", key), DurableTables::number).isEmpty();
+            if (isMissing) {
+                addToLog(statements, letter, node);
+            }
+            return isMissing;
+        });
+        return isNew ? key : null;
+    }
+
+    @Override
+    public @Nullable String moveToLog(StoredDeadLetter letter) {
+        return ifDeleted(deletion(letter.id()), statements -> addToLog(statements, letter, "")) ? DurableTables.REDELIVERY + letter.id() : null;
+    }
+
+    private void addToLog(Statements statements, StoredDeadLetter letter, String node) {
+        statements.execute(new Sql("insert into " + tables.log + " (" + DurableTables.LOG_COLUMNS + ", listener, node) values (?, ?, 0, ",
+                        DurableTables.REDELIVERY + letter.id(), tables.topicId(letter.topic()))
+                .add(statements.dialect.statementTime())
+                .add(", ?, ?, ?, ?, ?)", letter.message().sender().toString(), letter.message().number(), JdbcOutbox.encode(letter.payload()), letter.listener(), node));
+    }
+
+    @Override
+    public boolean delete(String id) {
+        return tables.transaction(Commit.DURABLE, statements -> statements.count(deletion(id))).get() == 1;
+    }
+
+    private Sql deletion(String id) {
+        return new Sql("delete from " + tables.deadLetter + " where id = ?", id);
+    }
+}

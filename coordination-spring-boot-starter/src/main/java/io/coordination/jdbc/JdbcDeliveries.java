@@ -1,0 +1,104 @@
+package io.coordination.jdbc;
+
+import io.coordination.causal.Inbox;
+import io.coordination.durable.Deliveries;
+import io.coordination.durable.KeyTransaction;
+import io.coordination.durable.ListenerName;
+import io.coordination.jdbc.Dialect.Commit;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+/** The deliveries of listeners that run once for the application, in a table. */
+final class JdbcDeliveries implements Deliveries {
+
+    private final DurableTables tables;
+    private final CallersTransaction transaction;
+    private final Supplier<PlatformTransactionManager> manager;
+
+    JdbcDeliveries(DurableTables tables, CallersTransaction transaction, Supplier<PlatformTransactionManager> manager) {
+        this.tables = tables;
+        this.transaction = transaction;
+        this.manager = manager;
+    }
+
+    @Override
+    public String keyOf(ListenerName listener, String key) {
+        return tables.id(listener.topic(), listener.name(), "", key);
+    }
+
+    /** A crash of the database may lose this transaction, but not after a listener's later commit. */
+    @Override
+    public <T> T exclusively(ListenerName listener, Function<KeyTransaction, T> steps) {
+        return tables.transaction(Commit.MAY_BE_LOST, statements -> steps.apply(new JdbcKeyTransaction(tables, statements, listener)));
+    }
+
+    /** The delivery is deleted last. So an instance that is paused in its listener keeps no other one waiting. */
+    @Override
+    public boolean handle(ListenerName listener, long position, Inbox.Handling handling) throws Exception {
+        String listenerId = tables.id(listener, "");
+        try {
+            return Objects.requireNonNull(new TransactionTemplate(manager.get()).execute(status -> {
+                requireOwnTransaction(listener);
+                Runnable requireIntact = watchForRollback(listener);
+                HandlingFailedException.run(handling);
+                requireIntact.run();
+                boolean isOurs = delete(listenerId, position);
+                if (!isOurs) {
+                    status.setRollbackOnly();
+                }
+                return isOurs;
+            }));
+        } catch (HandlingFailedException checked) {
+            throw checked.failure;
+        }
+    }
+
+    private void requireOwnTransaction(ListenerName listener) {
+        if (!transaction.isActive()) {
+            throw new IllegalStateException("The listener \"" + listener.name() + "\" cannot run once for the application: the transaction manager"
+                    + " does not begin transactions on the data source of the outbox. Make the manager of that data source the primary one.");
+        }
+    }
+
+    /**
+     * After a deadlock that the listener has caught, MariaDB, MySQL and H2 go on in a new transaction. A row that is written before the
+     * listener runs is missing then. PostgreSQL refuses all further statements instead.
+     */
+    private Runnable watchForRollback(ListenerName listener) {
+        if (transaction.runInside(jdbc -> Dialect.of(jdbc).failsAfterAnError())) {
+            return () -> {};
+        }
+        String id = UUID.randomUUID().toString().replace("-", "");
+        int unused = transaction.runInside(jdbc -> jdbc.update("insert into " + tables.delivery + " (listener_id, log_position, key_id) values (?, 0, ?)", id, id));
+        return () -> {
+            if (!delete(id, 0)) {
+                throw new IllegalStateException("The message counts as not handled by \"" + listener.name()
+                        + "\": the database has rolled back its transaction after an error that the listener has caught. Let the listener throw such errors.");
+            }
+        };
+    }
+
+    private boolean delete(String listenerId, long position) {
+        return transaction.runInside(jdbc -> Dialect.of(jdbc).updateInCallersTransaction(jdbc, delete(tables, listenerId, position))) == 1;
+    }
+
+    static Sql delete(DurableTables tables, String listenerId, long position) {
+        return new Sql("delete from " + tables.delivery + " where listener_id = ? and log_position = ?", listenerId, position);
+    }
+
+    @Override
+    public void clear(ListenerName listener, long upTo) {
+        String listenerId = tables.id(listener, "");
+        List<Long> unused = tables.bulkTransaction(statements -> {
+            List<Long> cursor = tables.lock(statements, listenerId);
+            statements.execute(new Sql("delete from " + tables.delivery + " where listener_id = ? and log_position <= ?", listenerId, upTo));
+            statements.execute(new Sql("delete from " + tables.key + " where listener_id = ? and not exists (select 1 from " + tables.delivery
+                    + " d where d.key_id = " + tables.key + ".id)", listenerId));
+            return cursor;
+        });
+    }
+}

@@ -1,0 +1,139 @@
+package io.coordination.jdbc;
+
+import java.util.OptionalLong;
+import io.coordination.ProcessId;
+import io.coordination.causal.MessageId;
+import io.coordination.channel.Body;
+import io.coordination.durable.LogEntry;
+import io.coordination.durable.TopicLog.Added;
+import io.coordination.durable.TopicLog.Originals;
+import io.coordination.durable.TopicLog;
+import io.coordination.jdbc.ConnectionPool.Purpose;
+import io.coordination.jdbc.Dialect.Commit;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import io.coordination.causal.Outbox;
+/** The log of durable topics in a table. A row has the position 0 until it is sequenced, under the lock on the head of its topic. */
+final class JdbcTopicLog implements TopicLog {
+
+    private final DurableTables tables;
+    private final JdbcOutbox outbox;
+    private final ForeignMessages foreign;
+
+    JdbcTopicLog(DurableTables tables, JdbcOutbox outbox) {
+        this.tables = tables;
+        this.outbox = outbox;
+        this.foreign = new ForeignMessages(tables, outbox);
+    }
+
+    @Override
+    public Added add(ProcessId owner, String topic, Body payload, Runnable committed) {
+        boolean isInside = outbox.requireWritable(topic);
+        long number = outbox.nextTime();
+        Outbox.Row row = new Outbox.Row(outbox.keys.logged(number), owner, null, topic, payload);
+        Function<Statements, Boolean> write = statements -> {
+            statements.execute(outbox.insert(row, number));
+            statements.execute(new Sql("insert into " + tables.log + " (" + DurableTables.LOG_COLUMNS + ") values (?, ?, 0, ", row.key(), tables.topicId(topic))
+                    .add(statements.dialect.statementTime())
+                    .add(", ?, ?, ?)", owner.toString(), number, JdbcOutbox.encode(payload)));
+            return true;
+        };
+        boolean unused = outbox.explained(() -> isInside
+                ? outbox.transaction.runInside(jdbc -> {
+                    Statements statements = new Statements(jdbc);
+                    boolean written = write.apply(statements);
+                    statements.send();
+                    return written;
+                })
+                : outbox.transaction.runOutside(jdbc -> Statements.inTransaction(jdbc, dialect -> List.of("begin"), write)));
+        if (isInside) {
+            CommitTime.of(tables, outbox.transaction).add(row.key(), topic, committed);
+        } else {
+            committed.run();
+        }
+        return new Added(row, new MessageId(owner, number));
+    }
+
+    @Override
+    public void announce(ProcessId writer) {
+        foreign.announce(writer);
+    }
+
+    @Override
+    public boolean accept(String topic, ProcessId sender, MessageId id, Body payload) {
+        return foreign.accept(topic, sender, id, payload);
+    }
+
+    @Override
+    public void adopt(ProcessId owner, Originals originals) {
+        foreign.adopt(owner, originals);
+    }
+
+    /** It has the reserved connection, as every message waits for it. */
+    @Override
+    public int sequence(String topic, int maximum) {
+        String topicId = tables.topicId(topic);
+        return tables.transaction(Purpose.RENEWAL, Commit.DURABLE, statements -> {
+            List<Long> head = tables.lock(statements, topicId);
+            List<String> ids = statements.queryNow(
+                    new Sql("select id from " + tables.log + " where topic_id = ? and log_position = 0"
+                            + " order by topic_id, log_position, committed_at, message_number limit ?", topicId, maximum),
+                    DurableTables::text);
+            if (ids.isEmpty() || head.isEmpty()) {
+                return 0;
+            }
+            Dialect dialect = statements.dialect;
+            statements.execute(new Sql("update " + dialect.byId(tables.log) + " set log_position = ? + ", head.get(0))
+                    .add(dialect.placeIn("id", ids))
+                    .add(" where ")
+                    .add(dialect.in("id", ids)));
+            statements.execute(new Sql("update " + tables.cursor + " set log_position = ? where id = ?", head.get(0) + ids.size(), topicId));
+            return ids.size();
+        });
+    }
+
+    @Override
+    public List<LogEntry> read(String topic, long after, int maximum) {
+        return tables.separately(statements -> statements.query(read(tables, topic, new Sql("?", after), maximum), DurableTables::entry));
+    }
+
+    static Sql read(DurableTables tables, String topic, Sql after, int maximum) {
+        return new Sql("select " + DurableTables.ENTRY_COLUMNS + " from " + tables.log + " l where l.topic_id = ? and l.log_position > ", tables.topicId(topic))
+                .add(after)
+                .add(" order by l.topic_id, l.log_position limit ?", maximum);
+    }
+
+    @Override
+    public Map<String, Long> positions(List<String> keys) {
+        if (keys.isEmpty()) {
+            return Map.of();
+        }
+        List<Map.Entry<String, Long>> found = tables.separately(statements -> statements.query(
+                new Sql("select id, log_position from " + tables.log + " where ").add(statements.dialect.in("id", keys)),
+                (row, index) -> Map.entry(row.getString(1), row.getLong(2))));
+        return found.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    @Override
+    public OptionalLong firstSince(String topic, long time) {
+        Sql sql = new Sql("select log_position from " + tables.log + " where topic_id = ? and log_position > 0 and committed_at >= ?"
+                + " order by topic_id, log_position limit 1", tables.topicId(topic), time);
+        return tables.separately(statements -> statements.query(sql, DurableTables::number)).stream().mapToLong(Long::longValue).findFirst();
+    }
+
+    /** By id: deleting a range would wait for the uncommitted row beside it on MariaDB and MySQL. */
+    @Override
+    public int delete(String topic, long upTo, int maximum) {
+        Sql find = new Sql("select id from " + tables.log + " where topic_id = ? and log_position > 0 and log_position <= ?"
+                + " order by topic_id, log_position limit ?", tables.topicId(topic), upTo, maximum);
+        return tables.transaction(Commit.MAY_BE_LOST, statements -> {
+            List<String> ids = statements.queryNow(find, DurableTables::text);
+            if (!ids.isEmpty()) {
+                statements.execute(DurableTables.delete(statements.dialect, tables.log, ids));
+            }
+            return ids.size();
+        });
+    }
+}

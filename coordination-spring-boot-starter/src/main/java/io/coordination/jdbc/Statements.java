@@ -1,0 +1,120 @@
+package io.coordination.jdbc;
+
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.ResultSetExtractor;
+import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.RowMapperResultSetExtractor;
+/**
+ * Statements on one connection, in their order. Where the database allows it they wait for {@link #send}, and share a round trip. So a
+ * result is complete only after that call.
+ */
+final class Statements {
+
+    private record Pending(Sql sql, ResultSetExtractor<?> rows, IntConsumer count) {}
+
+    final Dialect dialect;
+
+    private final JdbcTemplate jdbc;
+    private final boolean isPipelined;
+    private final List<Pending> pending = new ArrayList<>();
+
+    Statements(JdbcTemplate jdbc) {
+        this.jdbc = jdbc;
+        this.dialect = Dialect.of(jdbc);
+        this.isPipelined = dialect.canPipeline(jdbc);
+    }
+
+    /** Runs statements in one transaction on a connection that commits each statement otherwise. */
+    static <T> T inTransaction(JdbcTemplate jdbc, Function<Dialect, List<String>> begin, Function<Statements, T> body) {
+        Statements statements = new Statements(jdbc);
+        try {
+            begin.apply(statements.dialect).forEach(sql -> statements.execute(new Sql(sql)));
+            T result = body.apply(statements);
+            statements.execute(new Sql("commit"));
+            statements.send();
+            return result;
+        } catch (RuntimeException | Error failure) {
+            try {
+                jdbc.execute("rollback");
+            } catch (DataAccessException broken) {
+                failure.addSuppressed(broken);
+            }
+            throw failure;
+        }
+    }
+
+    /** Asks the database at once. */
+    TableFormat format(String table) {
+        send();
+        return TableFormat.of(jdbc, table, "");
+    }
+
+    void execute(Sql sql) {
+        add(new Pending(sql, rows -> true, count -> {}));
+    }
+
+    /** Returns the number of rows that the statement inserts or deletes. */
+    AtomicInteger count(Sql sql) {
+        AtomicInteger count = new AtomicInteger();
+        add(new Pending(sql, rows -> true, count::set));
+        return count;
+    }
+
+    <T> List<T> query(Sql sql, RowMapper<T> mapper) {
+        List<T> result = new ArrayList<>();
+        add(new Pending(sql, rows -> result.addAll(new RowMapperResultSetExtractor<>(mapper).extractData(rows)), count -> {}));
+        return result;
+    }
+
+    /** As {@link #query}, and sends. */
+    <T> List<T> queryNow(Sql sql, RowMapper<T> mapper) {
+        List<T> result = query(sql, mapper);
+        send();
+        return result;
+    }
+
+    private void add(Pending statement) {
+        pending.add(statement);
+        if (!isPipelined) {
+            send();
+        }
+    }
+
+    void send() {
+        if (pending.isEmpty()) {
+            return;
+        }
+        List<Pending> all = List.copyOf(pending);
+        pending.clear();
+        Sql joined = new Sql("").addEach(all, "; ", Pending::sql);
+        Object unused = jdbc.execute(joined.text(), (PreparedStatement statement) -> {
+            new ArgumentPreparedStatementSetter(joined.values()).setValues(statement);
+            boolean hasRows = statement.execute();
+            for (int i = 0; i < all.size(); i++) {
+                read(statement, i == 0 ? hasRows : statement.getMoreResults(), all.get(i));
+            }
+            return all;
+        });
+    }
+
+    private static void read(Statement statement, boolean hasRows, Pending into) throws SQLException {
+        if (hasRows) {
+            try (ResultSet rows = statement.getResultSet()) {
+                Object unused = into.rows().extractData(rows);
+            }
+        } else {
+            into.count().accept(statement.getUpdateCount());
+        }
+    }
+}

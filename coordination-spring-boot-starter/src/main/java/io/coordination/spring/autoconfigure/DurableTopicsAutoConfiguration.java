@@ -1,0 +1,101 @@
+package io.coordination.spring.autoconfigure;
+
+import io.coordination.causal.DeadLetters;
+import io.coordination.causal.MessageObserver;
+import io.coordination.causal.PayloadCodec;
+import io.coordination.channel.Channel;
+import io.coordination.durable.DurableContext;
+import io.coordination.durable.DurableListeners;
+import io.coordination.durable.DurableTopics;
+import io.coordination.jdbc.JdbcDurableStore;
+import io.coordination.jdbc.JdbcOutbox;
+import io.coordination.runtime.Observers;
+import io.coordination.runtime.Workers;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.util.function.SingletonSupplier;
+
+/** The log of durable topics, beside the outbox in the application's database. */
+@AutoConfiguration(after = JdbcOutboxAutoConfiguration.class)
+@ConditionalOnClass({DataSource.class, JdbcTemplate.class, PlatformTransactionManager.class, DataSourceScriptDatabaseInitializer.class})
+@Conditional(JdbcOutboxAutoConfiguration.OnDurableTopic.class)
+@ConditionalOnSingleCandidate(JdbcOutbox.class)
+@EnableConfigurationProperties(CoordinationProperties.class)
+@Import(CommonConfiguration.class)
+public final class DurableTopicsAutoConfiguration {
+
+    private static final Logger log = LoggerFactory.getLogger(DurableTopicsAutoConfiguration.class);
+
+    @Bean(destroyMethod = "close")
+    @DependsOnDatabaseInitialization
+    JdbcDurableStore coordinationDurableStore(JdbcOutbox outbox, OwnProcess own, ObjectProvider<PlatformTransactionManager> transactions) {
+        return new JdbcDurableStore(outbox, own.cluster(), SingletonSupplier.of(transactions::getObject)::obtain);
+    }
+
+    @Bean
+    DurableTopics coordinationDurableTopics(
+            JdbcOutbox outbox,
+            JdbcDurableStore tables,
+            @Qualifier("coordinationDurableTablesInitializer") ObjectProvider<TableInitializer> initializer,
+            CoordinationProperties properties,
+            PayloadCodec codec,
+            OwnProcess own,
+            ObjectProvider<Channel> channel,
+            ObjectProvider<MessageObserver> observers,
+            ObjectProvider<DeadLetters> deadLetters,
+            Environment environment) {
+        MessageProperties messages = properties.messages();
+        TableInitializer creation = initializer.getIfAvailable();
+        DurableContext context = new DurableContext(
+                own.id(),
+                codec,
+                tables.store(),
+                () -> hasTables(tables, creation),
+                new Observers<>(observers.orderedStream().toList()),
+                CoordinationMessagesAutoConfiguration.lookedUpLate(deadLetters),
+                CommonConfiguration.virtualThreads("coordination-messages-", environment).orElseGet(() -> Workers.onDemand("coordination-messages")),
+                own.time(),
+                own.scheduler(),
+                messages.patience(),
+                messages.retention());
+        return new DurableTopics(messages.durableTopics(), outbox, context, channel.getIfUnique());
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    DurableListeners coordinationDurableListeners(DurableTopics topics) {
+        return topics.listeners();
+    }
+
+    private static boolean hasTables(JdbcDurableStore tables, @Nullable TableInitializer creation) {
+        if (creation != null && creation.isWaiting()) {
+            throw new CannotGetJdbcConnectionException("The tables of durable topics are created as soon as the database answers.");
+        }
+        boolean exists = tables.exists();
+        if (!exists) {
+            log.warn(
+                    "The tables of durable topics are missing, or may not be used. Durable messages work as in release 0.2: they are deleted when the running"
+                            + " instances have handled them, and their dead letters stay in memory. Run {} from the jar of the starter, and restart.",
+                    JdbcDurableStore.SCRIPT);
+        }
+        return exists;
+    }
+}

@@ -1,0 +1,93 @@
+package io.coordination.spring.method;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Method;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
+import java.lang.annotation.Annotation;
+import org.springframework.asm.AnnotationVisitor;
+import org.springframework.asm.ClassReader;
+import org.springframework.asm.ClassVisitor;
+import org.springframework.asm.MethodVisitor;
+import org.springframework.asm.SpringAsmInfo;
+import org.springframework.asm.Type;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+
+/**
+ * Finds the attributes that the author of a method has written. Reflection cannot tell {@code concurrency = 1} from the default, and a
+ * released default cannot become a marker for "not set". So this reads the class file.
+ */
+final class WrittenAttributes extends ClassVisitor {
+
+    private final Set<String> names = new HashSet<>();
+
+    /** Null for the annotations of the class itself. */
+    private final @Nullable Method method;
+
+    private final String descriptor;
+
+    private WrittenAttributes(@Nullable Method method, Class<?> annotation) {
+        super(SpringAsmInfo.ASM_VERSION);
+        this.method = method;
+        this.descriptor = Type.getDescriptor(annotation);
+    }
+
+    /** Includes those of composed annotations. Empty if there are no class files, as in a native image. */
+    static Set<String> of(Method method, Class<? extends Annotation> type) {
+        Set<String> names = new HashSet<>();
+        MergedAnnotation<?> annotation = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).get(type);
+        for (; annotation != null && annotation.isPresent(); annotation = annotation.getMetaSource()) {
+            MergedAnnotation<?> composed = annotation.getMetaSource();
+            if (composed != null) {
+                names.addAll(new WrittenAttributes(null, annotation.getType()).read(composed.getType()));
+            } else if (annotation.getSource() instanceof Method source) {
+                names.addAll(new WrittenAttributes(source, annotation.getType()).read(source.getDeclaringClass()));
+            }
+        }
+        return names;
+    }
+
+    private Set<String> read(Class<?> type) {
+        try (InputStream file = type.getResourceAsStream(ClassUtils.getClassFileName(type))) {
+            if (file != null) {
+                new ClassReader(file).accept(this, ClassReader.SKIP_CODE);
+            }
+            return names;
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException("The class file of " + type.getName() + " could not be read.", unreadable);
+        }
+    }
+
+    @Override
+    public @Nullable AnnotationVisitor visitAnnotation(String found, boolean visible) {
+        return method == null ? attributesOf(found) : null;
+    }
+
+    @Override
+    public @Nullable MethodVisitor visitMethod(int access, String name, String parameters, @Nullable String signature, String @Nullable [] exceptions) {
+        if (method == null || !name.equals(method.getName()) || !parameters.equals(Type.getMethodDescriptor(method))) {
+            return null;
+        }
+        return new MethodVisitor(api) {
+            @Override
+            public @Nullable AnnotationVisitor visitAnnotation(String found, boolean visible) {
+                return attributesOf(found);
+            }
+        };
+    }
+
+    private @Nullable AnnotationVisitor attributesOf(String found) {
+        return !found.equals(descriptor) ? null : new AnnotationVisitor(api) {
+            @Override
+            public void visit(String name, Object value) {
+                names.add(name);
+            }
+        };
+    }
+}

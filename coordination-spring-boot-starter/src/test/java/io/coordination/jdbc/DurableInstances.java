@@ -1,0 +1,204 @@
+package io.coordination.jdbc;
+
+import io.coordination.ProcessId;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.DeadLetter;
+import io.coordination.causal.KeptDeadLetters;
+import io.coordination.causal.MessageHandler;
+import io.coordination.causal.MessageId;
+import io.coordination.causal.PayloadCodec;
+import io.coordination.causal.Publishing;
+import io.coordination.causal.ReceivedMessage;
+import io.coordination.causal.Subscriber;
+import io.coordination.causal.SynchronizerBuilder;
+import io.coordination.durable.DurableContext;
+import io.coordination.durable.DurableListeners;
+import io.coordination.durable.DurableTopics;
+import io.coordination.durable.ListenerBacklog;
+import io.coordination.durable.OncePerApplication;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.runtime.Observers;
+import io.coordination.runtime.SystemScheduler;
+import io.coordination.runtime.SystemTimeSource;
+import io.coordination.runtime.Workers;
+import io.coordination.spring.message.PlainPayloadCodec;
+import io.coordination.time.Scheduler.Scheduled;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import io.coordination.time.Scheduler;
+
+/** Instances of one application with the durable topic "sales", on a real database and without links. They end with each test. */
+final class DurableInstances implements AfterEachCallback {
+
+    static final String TOPIC = "sales";
+
+    private static final Set<RealDatabase> PREPARED = ConcurrentHashMap.newKeySet();
+    private static final AtomicLong INCARNATION = new AtomicLong();
+
+    final String application = UUID.randomUUID().toString();
+    final DataSource data;
+    final JdbcTemplate jdbc;
+    final OutboxTable table = new OutboxTable("logged_outbox", application);
+    final List<DeadLetter> deadLetters = new CopyOnWriteArrayList<>();
+
+    String cluster = "production";
+    Duration patience = Duration.ofSeconds(30);
+    Duration retention = Duration.ofDays(7);
+
+    private final SystemTimeSource time = new SystemTimeSource();
+    private final SystemScheduler timer = new SystemScheduler(time);
+    private final DistributedLockManager locks = DistributedLockManager.inThisJvm();
+    private final List<Instance> instances = new ArrayList<>();
+
+    record Instance(CrossInstanceSynchronizer messages, DurableListeners listeners, KeptDeadLetters kept, JdbcDurableStore tables)
+            implements AutoCloseable {
+
+        CompletableFuture<MessageId> publish(String payload) {
+            return messages.publish(TOPIC, payload).toCompletableFuture();
+        }
+
+        /** The backlog of each listener. */
+        Map<String, Long> backlogs() {
+            return listeners.backlogs().stream().collect(Collectors.toMap(ListenerBacklog::listener, ListenerBacklog::messages));
+        }
+
+        @Override
+        public void close() {
+            messages.close();
+            tables.close();
+        }
+    }
+
+    DurableInstances(RealDatabase database) {
+        data = database.dataSource();
+        jdbc = new JdbcTemplate(data);
+        if (PREPARED.add(database)) {
+            Stream.of(OutboxTable.SCRIPT, JdbcDurableStore.SCRIPT)
+                    .forEach(script -> RealDatabase.run(data, script, sql -> sql.replace(OutboxTable.DEFAULT_NAME, table.name())));
+            jdbc.execute("create table logged_shipment (application varchar(40), name varchar(40))");
+        }
+    }
+
+    Instance start(String node, Subscriber<?>... subscribers) {
+        ProcessId self = new ProcessId(node, INCARNATION.incrementAndGet());
+        JdbcOutbox outbox = new JdbcOutbox(data, table, cluster);
+        JdbcDurableStore tables = new JdbcDurableStore(outbox, cluster, () -> new JdbcTransactionManager(data));
+        PayloadCodec codec = new PlainPayloadCodec();
+        DurableContext context = new DurableContext(self, codec, tables.store(), tables::exists, new Observers<>(List.of()), deadLetters::add,
+                Workers.onDemand("listeners"), time, quick(), patience, retention);
+        DurableTopics topics = new DurableTopics(Set.of(TOPIC), outbox, context, null);
+        KeptDeadLetters kept = new KeptDeadLetters(10);
+        CrossInstanceSynchronizer messages = topics.around(
+                new SynchronizerBuilder(self, codec)
+                        .publishing(Map.of(TOPIC, Publishing.DURABLE), new SpringTransactions())
+                        .outbox(topics.outbox(), locks)
+                        .keepDeadLetters(kept)
+                        .timeSource(time)
+                        .scheduler(quick())
+                        .build(),
+                kept);
+        Stream.of(subscribers).forEach(messages::subscribe);
+        messages.start();
+        instances.add(new Instance(messages, topics.listeners(), kept, tables));
+        return instances.get(instances.size() - 1);
+    }
+
+    /** Shortens the pauses of one and two seconds between looks at the database. */
+    private Scheduler quick() {
+        return new Scheduler() {
+            @Override
+            public Scheduled at(long nanos, Runnable task) {
+                long now = time.nanos();
+                boolean isLook = StackWalker.getInstance().walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("look")));
+                return timer.at(isLook ? Math.min(nanos, now + Duration.ofMillis(40).toNanos()) : nanos, task);
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    static Subscriber<String> onEach(String name, MessageHandler<String> handler) {
+        return Subscriber.of(TOPIC, String.class, handler).withName(name);
+    }
+
+    /** The key of a message is its text up to the first blank. */
+    static Subscriber<String> once(String name, MessageHandler<String> handler) {
+        OncePerApplication<String> keyed = new OncePerApplication<>() {
+            @Override
+            public String key(ReceivedMessage<String> message) {
+                return message.payload().substring(0, message.payload().indexOf(' '));
+            }
+
+            @Override
+            public void handle(ReceivedMessage<String> message) throws Exception {
+                handler.handle(message);
+            }
+        };
+        return onEach(name, keyed).withOptions(OncePerApplication.DEFAULTS.withBackoff(Duration.ofMillis(10), Duration.ofMillis(50)));
+    }
+
+    static <T> Subscriber<T> withAttempts(int attempts, Subscriber<T> subscriber) {
+        return subscriber.withOptions(subscriber.options().withAttempts(attempts));
+    }
+
+    /** Publishes in one transaction. */
+    void sell(Instance instance, List<String> orders) {
+        Place.transaction(data).executeWithoutResult(status -> orders.forEach(instance::publish));
+    }
+
+    /** Such as "k1 7": the key and the number. */
+    static List<String> orders(int count, int keys) {
+        return IntStream.range(0, count).mapToObj(number -> "k" + number % keys + " " + number).toList();
+    }
+
+    static Map<String, List<String>> byKey(List<String> orders) {
+        return orders.stream().collect(Collectors.groupingBy(order -> order.substring(0, order.indexOf(' '))));
+    }
+
+    void ship(String order) {
+        jdbc.update("insert into logged_shipment values (?, ?)", application, order);
+    }
+
+    List<String> shipments() {
+        return jdbc.queryForList("select name from logged_shipment where application = ?", String.class, application);
+    }
+
+    /** Waits until the topic has no message, delivery or key left. */
+    void awaitEmptyTables() {
+        DurableTables tables = new DurableTables(table, cluster, data, data);
+        String cursors = " in (select id from " + tables.cursor + " where scope_id = '" + tables.scope + "')";
+        Stream.of(table.name() + " where application = '" + application + "'", tables.log + " where topic_id" + cursors, tables.delivery + " where listener_id" + cursors, tables.key + " where listener_id" + cursors)
+                .forEach(rows -> eventually(() -> assertThat(jdbc.queryForObject("select count(*) from " + rows, Long.class)).as(rows).isZero()));
+    }
+
+    static void eventually(ThrowingRunnable assertion) {
+        await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(20)).atMost(Duration.ofSeconds(30)).untilAsserted(assertion);
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        instances.forEach(Instance::close);
+        locks.close();
+        timer.close();
+    }
+}

@@ -1,0 +1,217 @@
+package io.coordination.jdbc;
+
+import io.coordination.ProcessId;
+import io.coordination.causal.ClockOrder;
+import io.coordination.causal.Guarantee;
+import io.coordination.causal.KeptDeadLetters;
+import io.coordination.causal.MessageId;
+import io.coordination.causal.MessagesStatus.SubscriberProgress;
+import io.coordination.causal.PublishOptions;
+import io.coordination.causal.ReceivedMessage;
+import io.coordination.causal.Subscriber;
+import io.coordination.causal.SubscriberOptions;
+import io.coordination.channel.Body;
+import io.coordination.durable.TopicLog;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static io.coordination.jdbc.DurableInstances.TOPIC;
+import static io.coordination.jdbc.DurableInstances.eventually;
+import static io.coordination.jdbc.DurableInstances.once;
+import static io.coordination.jdbc.DurableInstances.onEach;
+import static io.coordination.jdbc.DurableInstances.orders;
+import static io.coordination.jdbc.DurableInstances.withAttempts;
+import io.coordination.jdbc.DurableInstances.Instance;
+import io.coordination.causal.Outbox;
+
+/** Durable messages stay until each registered listener has handled them, on each database. */
+@Timeout(120)
+@ParameterizedClass
+@EnumSource(RealDatabase.class)
+class DurableTopicsTests {
+
+    @RegisterExtension
+    final DurableInstances shop;
+
+    private final List<String> mailed = new CopyOnWriteArrayList<>();
+
+    DurableTopicsTests(RealDatabase database) {
+        shop = new DurableInstances(database);
+    }
+
+    private Subscriber<String> mails() {
+        return onEach("mails", message -> mailed.add(message.payload()));
+    }
+
+    @Test
+    void eachRunningInstanceGetsEachMessageInOrderUnderTheIdOfItsPublisher() {
+        List<ReceivedMessage<String>> elsewhere = new CopyOnWriteArrayList<>();
+        Instance instance = shop.start("a", mails());
+        shop.start("b", onEach("mails", elsewhere::add));
+        List<String> orders = orders(200, 1);
+
+        shop.sell(instance, orders.subList(0, 199));
+        MessageId last = instance.messages().publish(TOPIC, orders.get(199), PublishOptions.defaults().withGuarantee(Guarantee.HANDLED)).toCompletableFuture().join();
+
+        assertThat(mailed).isEqualTo(orders);
+        assertThat(elsewhere).extracting(ReceivedMessage::payload).isEqualTo(orders);
+        assertThat(elsewhere.get(199).id()).isEqualTo(last);
+        assertThat(last.sender()).isEqualTo(instance.messages().status().process());
+        assertThat(elsewhere.get(0).order(elsewhere.get(199))).isEqualTo(ClockOrder.BEFORE);
+        assertThat(instance.messages().status().subscribers()).extracting(SubscriberProgress::name).containsExactly("mails");
+        shop.awaitEmptyTables();
+    }
+
+    @Test
+    void aBacklogWaitsForAListenerThatNoInstanceRunsUntilItIsRetired() {
+        Instance worker = shop.start("worker", mails(), once("shipping", message -> {}));
+        Instance web = shop.start("web", onEach("prices", message -> {}));
+        assertThatIllegalStateException().isThrownBy(() -> web.listeners().retire(TOPIC, "mails")).withMessageContaining("[worker]");
+        worker.close();
+
+        shop.sell(web, orders(3, 1));
+
+        eventually(() -> assertThat(web.backlogs()).isEqualTo(Map.of("mails", 3L, "shipping", 3L, "prices", 0L)));
+        assertThat(web.listeners().backlogs().get(0).oldest()).isPositive();
+        assertThat(List.of(web.listeners().retire(TOPIC, "shipping"), web.listeners().retire(TOPIC, "shipping"))).containsExactly(true, false);
+        shop.start("another worker", mails());
+        shop.awaitEmptyTables();
+        assertThat(mailed).isEqualTo(orders(3, 1));
+    }
+
+    @Test
+    void messagesWithoutAListenerAreKeptForTheRetentionAndGoToTheFirstListeners() {
+        Instance job = shop.start("job");
+        job.publish("too old");
+        eventually(() -> assertThat(job.backlogs()).isEqualTo(Map.of("", 1L)));
+        shop.retention = Duration.ZERO;
+        try (Instance impatient = shop.start("impatient")) {
+            shop.awaitEmptyTables();
+            assertThat(impatient.backlogs()).isEqualTo(Map.of("", 0L));
+        }
+        job.publish("kept");
+
+        shop.start("worker", mails());
+
+        shop.awaitEmptyTables();
+        assertThat(mailed).containsExactly("kept");
+    }
+
+    @Test
+    void aNodeWithAnInboxGetsWhatOthersHaveHandledWhileItRestartedAndNothingTwice() {
+        Subscriber<String> counting = mails().withOptions(
+                SubscriberOptions.defaults().withInbox(new JdbcInbox(shop.data, new JdbcTransactionManager(shop.data), "a of " + shop.application)));
+        Instance other = shop.start("b", onEach("mails", message -> {}));
+        Instance before = shop.start("a", counting);
+        other.publish("first");
+        eventually(() -> assertThat(mailed).hasSize(1));
+        before.close();
+        other.publish("second");
+        eventually(() -> assertThat(other.backlogs()).containsEntry("mails", 0L));
+
+        shop.start("a", counting);
+
+        shop.awaitEmptyTables();
+        assertThat(mailed).containsExactly("first", "second");
+    }
+
+    @Test
+    void aDeadLetterIsGivenAgainByALaterInstanceAndOnlyThere() {
+        Instance failing = shop.start("old", withAttempts(1, onEach("mails", message -> {
+            throw new IOException("The mail server does not answer.");
+        })));
+        List<String> elsewhere = new CopyOnWriteArrayList<>();
+        shop.start("other", onEach("mails", message -> elsewhere.add(message.payload())));
+        failing.publish("order");
+        shop.awaitEmptyTables();
+        assertThat(failing.kept().letters()).isEqualTo(shop.deadLetters).hasSize(1);
+        failing.close();
+
+        KeptDeadLetters kept = shop.start("new", mails()).kept();
+        assertThat(kept.letters()).singleElement().satisfies(letter -> assertThat(letter.cause()).hasMessageContaining("The mail server"));
+        kept.giveAgain(kept.letters().get(0)).toCompletableFuture().join();
+
+        shop.awaitEmptyTables();
+        assertThat(mailed).containsExactly("order");
+        assertThat(elsewhere).containsExactly("order");
+        assertThat(kept.letters()).isEmpty();
+    }
+
+    @Test
+    void anotherClusterNeitherSeesNorTakesOverTheMessages() {
+        Outbox production = new JdbcOutbox(shop.data, shop.table, "production");
+        production.add(new ProcessId("ended", 1), TOPIC, text("left in the outbox"));
+        Instance publisher = shop.start("web");
+        publisher.publish("in the log");
+        shop.cluster = "staging";
+        List<String> ofStaging = new CopyOnWriteArrayList<>();
+
+        Instance staging = shop.start("web", onEach("mails", message -> ofStaging.add(message.payload())));
+        staging.publish("of staging");
+        eventually(() -> assertThat(ofStaging).isNotEmpty());
+        shop.cluster = "production";
+        shop.start("worker", mails());
+
+        eventually(() -> assertThat(mailed).containsExactlyInAnyOrder("left in the outbox", "in the log"));
+        assertThat(ofStaging).containsExactly("of staging");
+        assertThat(new JdbcOutbox(shop.data, shop.table, "staging").owners()).doesNotContainKey(new ProcessId("ended", 1));
+    }
+
+    @Test
+    void rowsOfTheLastReleaseAreHandledOnceAndInOrder() {
+        Outbox released = new JdbcOutbox(shop.data, shop.table);
+        ProcessId owner = new ProcessId("ended", 1);
+        ProcessId sender = new ProcessId("ended", 1L << 62 | 1);
+        List<String> orders = orders(100, 1);
+        List<Outbox.Row> rows = orders.stream().map(order -> released.add(owner, TOPIC, text(order))).toList();
+        List<MessageId> ids = IntStream.rangeClosed(1, 10).mapToObj(number -> new MessageId(sender, number)).toList();
+        assertThat(released.claim(rows.subList(0, 10), owner, ids)).hasSize(10);
+        Instance first = shop.start("first", mails(), once("shipping", message -> shop.ship(message.payload())));
+
+        // Its broadcast comes as well, before or after the takeover
+        for (int twice = 0; twice < 2; twice++) {
+            first.tables().store().log().accept(TOPIC, owner, ids.get(0), text(orders.get(0)));
+        }
+
+        shop.awaitEmptyTables();
+        assertThat(mailed).isEqualTo(orders);
+        assertThat(shop.shipments()).containsExactlyInAnyOrderElementsOf(orders);
+    }
+
+    @Test
+    void adoptedRowsThatStayInTheOutboxAreNotCopiedAgain() {
+        Outbox released = new JdbcOutbox(shop.data, shop.table);
+        ProcessId owner = new ProcessId("ended", 1);
+        ProcessId taker = new ProcessId("old", 1);
+        MessageId id = new MessageId(new ProcessId("old", 1L << 62 | 1), 1);
+        released.add(owner, TOPIC, text("order"));
+        try (JdbcDurableStore tables = new JdbcDurableStore(new JdbcOutbox(shop.data, shop.table, shop.cluster), shop.cluster, () -> null)) {
+            TopicLog log = tables.store().log();
+            log.adopt(owner, TopicLog.Originals.KEEP);
+            log.adopt(owner, TopicLog.Originals.KEEP);
+            // An instance of the last release takes it over, and broadcasts it
+            assertThat(released.claim(released.first(owner, 9), taker, List.of(id))).hasSize(1);
+            log.accept(TOPIC, taker, id, text("order"));
+
+            assertThat(log.sequence(TOPIC, 9)).isOne();
+            log.announce(taker);
+            assertThat(log.accept(TOPIC, taker, id, text("order"))).isFalse();
+        }
+    }
+
+    private static Body text(String text) {
+        return Body.of(text.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,245 @@
+package io.coordination.jdbc;
+
+import io.coordination.causal.Subscriber;
+import io.coordination.durable.DurableListeners;
+import io.coordination.durable.ListenerBacklog;
+import io.coordination.durable.StoredDeadLetter;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+import static io.coordination.jdbc.DurableInstances.byKey;
+import static io.coordination.jdbc.DurableInstances.eventually;
+import static io.coordination.jdbc.DurableInstances.once;
+import static io.coordination.jdbc.DurableInstances.onEach;
+import static io.coordination.jdbc.DurableInstances.orders;
+import static io.coordination.jdbc.DurableInstances.withAttempts;
+import io.coordination.jdbc.DurableInstances.Instance;
+
+/** Listeners that run once for the application, on each database. */
+@Timeout(120)
+@ParameterizedClass
+@EnumSource(RealDatabase.class)
+class OncePerApplicationTests {
+
+    @RegisterExtension
+    final DurableInstances shop;
+
+    private final List<String> handled = new CopyOnWriteArrayList<>();
+
+    OncePerApplicationTests(RealDatabase database) {
+        shop = new DurableInstances(database);
+    }
+
+    private Subscriber<String> shipping() {
+        return once("shipping", message -> {
+            shop.ship(message.payload());
+            handled.add(message.payload());
+        });
+    }
+
+    @Test
+    void instancesShareTheWorkAndKeepTheOrderOfEachKey() {
+        CountDownLatch allWork = new CountDownLatch(3);
+        List<Instance> instances = new ArrayList<>();
+        for (String node : List.of("a", "b", "c")) {
+            AtomicBoolean hasBegun = new AtomicBoolean();
+            Subscriber<String> shipping = once("shipping", message -> {
+                if (!hasBegun.getAndSet(true)) {
+                    allWork.countDown();
+                }
+                allWork.await();
+                shop.ship(message.payload());
+                handled.add(message.payload());
+            });
+            instances.add(shop.start(node, shipping.withOptions(shipping.options().withConcurrency(2))));
+        }
+        List<String> orders = orders(300, 20);
+
+        shop.sell(instances.get(0), orders);
+
+        shop.awaitEmptyTables();
+        assertThat(shop.shipments()).containsExactlyInAnyOrderElementsOf(orders);
+        assertThat(byKey(handled)).isEqualTo(byKey(orders));
+    }
+
+    @Test
+    void messagesOfSeveralInstancesAreHandledInCommitOrderAndNotAsTheyWereWritten() {
+        shop.start("worker", shipping()).close();
+        Instance first = shop.start("a");
+        Instance second = shop.start("b");
+        // They give no positions any more, as if they were killed after their commits
+        first.close();
+        second.close();
+        TransactionTemplate inner = Place.transaction(shop.data);
+        inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+
+        Place.transaction(shop.data).executeWithoutResult(status -> {
+            first.publish("k written first");
+            inner.executeWithoutResult(own -> second.publish("k committed first"));
+            first.publish("k written last");
+        });
+        shop.start("worker", shipping());
+
+        eventually(() -> assertThat(handled).containsExactly("k committed first", "k written first", "k written last"));
+    }
+
+    @Test
+    void aMessageThatIsPublishedDuringTheCommitIsHandledAndOneThatIsRolledBackIsNot() {
+        Instance instance = shop.start("a", shipping());
+
+        Place.transaction(shop.data).executeWithoutResult(status -> {
+            Object savepoint = status.createSavepoint();
+            instance.publish("k undone");
+            status.rollbackToSavepoint(savepoint);
+        });
+        Place.transaction(shop.data).executeWithoutResult(status -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void beforeCommit(boolean readOnly) {
+                instance.publish("k before the commit");
+            }
+
+            @Override
+            public void beforeCompletion() {
+                instance.publish("k before the completion");
+            }
+
+            @Override
+            public void afterCommit() {
+                instance.publish("k after the commit");
+            }
+        }));
+
+        shop.awaitEmptyTables();
+        assertThat(handled).containsExactly("k before the commit", "k before the completion", "k after the commit");
+        assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
+    }
+
+    @Test
+    void aFailingMessageHoldsUpOnlyItsKeyAndItsWritesAreUndone() {
+        AtomicBoolean isDown = new AtomicBoolean(true);
+        Instance instance = shop.start("a", withAttempts(Integer.MAX_VALUE, once("shipping", message -> {
+            shop.ship(message.payload());
+            if (isDown.get() && message.payload().startsWith("k0")) {
+                throw new IOException("The carrier does not answer.");
+            }
+            handled.add(message.payload());
+        })));
+        List<String> stuck = orders(300, 1);
+
+        shop.sell(instance, stuck);
+        instance.publish("other key");
+
+        eventually(() -> assertThat(shop.shipments()).containsExactly("other key"));
+        eventually(() -> assertThat(instance.backlogs()).containsEntry("shipping", 300L));
+        isDown.set(false);
+        shop.awaitEmptyTables();
+        assertThat(handled.subList(1, handled.size())).isEqualTo(stuck);
+        assertThat(shop.shipments()).hasSize(301);
+    }
+
+    @Test
+    void whenTwoInstancesRunOneMessageOnlyOneCommits() throws Exception {
+        CountDownLatch isPaused = new CountDownLatch(1);
+        CountDownLatch resumes = new CountDownLatch(1);
+        Instance paused = shop.start("paused", once("shipping", message -> {
+            shop.ship(message.payload());
+            isPaused.countDown();
+            resumes.await();
+        }));
+        shop.sell(paused, orders(2, 1));
+        isPaused.await();
+
+        shop.start("other", shipping());
+        eventually(() -> {
+            // As if the lease had ended
+            shop.jdbc.update("update logged_outbox_key set due_at = 0 where owner like 'paused/%'");
+            assertThat(shop.shipments()).hasSize(2);
+        });
+        resumes.countDown();
+        paused.close();
+
+        assertThat(shop.shipments()).containsExactlyInAnyOrderElementsOf(orders(2, 1));
+    }
+
+    @Test
+    void aMessageWhoseTransactionWasRolledBackUnderTheListenerComesAgain() {
+        Instance instance = shop.start("a", once("shipping", message -> {
+            shop.ship(message.payload());
+            if (message.attempt() == 1) {
+                // As after a deadlock that the listener catches
+                assertThatException().isThrownBy(() -> shop.jdbc.execute("select 1 from missing"));
+                if (!Dialect.of(shop.jdbc).failsAfterAnError()) {
+                    shop.jdbc.execute("rollback");
+                }
+            }
+            handled.add(message.payload());
+        }));
+
+        shop.sell(instance, orders(2, 1));
+
+        shop.awaitEmptyTables();
+        assertThat(shop.shipments()).containsExactlyInAnyOrderElementsOf(orders(2, 1));
+        assertThat(handled).containsExactly("k0 0", "k0 0", "k0 1", "k0 1");
+    }
+
+    @Test
+    void deadLettersOutliveTheirInstanceAndAreRedeliveredOnce() {
+        Instance failing = shop.start("old", withAttempts(2, once("shipping", message -> {
+            throw new IllegalStateException("No address for \0 \u20ac " + message.payload());
+        })));
+        shop.sell(failing, List.of("k 1", "k 2", "keyless"));
+        shop.awaitEmptyTables();
+        failing.close();
+
+        DurableListeners web = shop.start("web").listeners();
+        Map<Integer, List<StoredDeadLetter>> byAttempts = web.deadLetters("shipping", 10).stream().collect(Collectors.groupingBy(StoredDeadLetter::attempts));
+        assertThat(byAttempts.get(0)).singleElement().satisfies(letter -> assertThat(letter.error()).contains("StringIndexOutOfBounds"));
+        assertThat(byAttempts.get(2)).extracting(StoredDeadLetter::node).containsExactly("old", "old");
+        assertThat(web.backlogs()).extracting(ListenerBacklog::deadLetters).containsExactly(3L);
+        String first = byAttempts.get(2).get(0).id();
+        assertThat(List.of(web.redeliver(first), web.redeliver(first))).containsExactly(true, false);
+        assertThat(web.discard(byAttempts.get(2).get(1).id())).isTrue();
+        List<String> others = new CopyOnWriteArrayList<>();
+        shop.start("new", shipping(), onEach("mails", message -> others.add(message.payload())));
+
+        shop.awaitEmptyTables();
+        assertThat(shop.shipments()).containsExactly("k 1");
+        assertThat(others).isEmpty();
+        assertThat(web.deadLetters(null, 10)).isEqualTo(byAttempts.get(0));
+    }
+
+    @Test
+    void aListenerKeepsItsBacklogWhenItBeginsToRunOnceAndWhenItStopsThat() {
+        shop.start("first", onEach("shipping", message -> {})).close();
+        shop.sell(shop.start("job"), List.of("k 1", "k 2"));
+        Instance failing = shop.start("second", once("shipping", message -> {
+            if (message.payload().equals("k 2")) {
+                throw new IOException("The carrier does not answer.");
+            }
+            handled.add(message.payload());
+        }));
+        eventually(() -> assertThat(handled).hasSize(1));
+        failing.close();
+
+        shop.start("third", onEach("shipping", message -> handled.add(message.payload())));
+
+        shop.awaitEmptyTables();
+        assertThat(handled).containsExactly("k 1", "k 2");
+    }
+}

@@ -1,0 +1,299 @@
+package io.coordination.spring.autoconfigure;
+
+import io.coordination.annotation.CausalListener;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.Guarantee;
+import io.coordination.causal.PublishOptions;
+import io.coordination.causal.Subscriber;
+import io.coordination.durable.DurableListeners;
+import io.coordination.durable.ListenerBacklog;
+import io.coordination.jdbc.CopiesOnAStore;
+import io.coordination.jdbc.JdbcDurableStore;
+import io.coordination.jdbc.OutboxTable;
+import io.coordination.spring.method.SubscriberRegistry;
+import java.io.IOException;
+import java.lang.annotation.RetentionPolicy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceInitializationAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.AbstractDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+import static org.assertj.core.api.Assertions.assertThat;
+import java.lang.annotation.Retention;
+import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+/** Listeners of durable topics in an application. */
+@Timeout(120)
+@ExtendWith(OutputCaptureExtension.class)
+class DurableTopicsAutoConfigurationTests {
+
+    private static final String DURABLE = "--coordination.messages.topics.sales.publish=durable";
+
+    @RegisterExtension
+    final CopiesOnAStore copies = new CopiesOnAStore();
+
+    private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
+    private final JdbcTemplate admin = new JdbcTemplate(new DriverManagerDataSource(url, "sa", ""));
+
+    private final ApplicationContextRunner context = new ApplicationContextRunner()
+            .withPropertyValues("coordination.node-id=box-a", DURABLE.substring(2), "spring.datasource.url=" + url)
+            .withConfiguration(AutoConfigurations.of(
+                    CoordinationAutoConfiguration.class,
+                    CoordinationMessagesAutoConfiguration.class,
+                    CoordinationOperationsAutoConfiguration.class,
+                    AnnotatedMethodsAutoConfiguration.class,
+                    JdbcInboxAutoConfiguration.class,
+                    JdbcOutboxAutoConfiguration.class,
+                    DurableTopicsAutoConfiguration.class,
+                    DataSourceAutoConfiguration.class,
+                    DataSourceInitializationAutoConfiguration.class,
+                    DataSourceTransactionManagerAutoConfiguration.class,
+                    JdbcTemplateAutoConfiguration.class,
+                    TransactionAutoConfiguration.class));
+
+    record Order(int id, int step) {}
+
+    static class Shipping {
+
+        final List<Order> shipped = new CopyOnWriteArrayList<>();
+
+        /** The first orders get on only if they run at once. */
+        private final CountDownLatch together = new CountDownLatch(4);
+
+        @CausalListener(topic = "sales", oncePerApplication = true, key = "#order.id")
+        void ship(Order order) throws InterruptedException {
+            together.countDown();
+            together.await();
+            shipped.add(order);
+        }
+    }
+
+    static class Mails {
+
+        final List<String> mailed = new CopyOnWriteArrayList<>();
+
+        @CausalListener(topic = "sales", name = "mails")
+        void mail(String order) {
+            mailed.add(order);
+        }
+    }
+
+    @Test
+    void keysRunInParallelByDefaultAndEachInItsOrder() {
+        context.withBean(Shipping.class).run(started -> {
+            List<Order> orders = IntStream.range(0, 40).mapToObj(number -> new Order(number % 4, number / 4)).toList();
+            orders.forEach(order -> messages(started).publish("sales", order));
+
+            List<Order> shipped = started.getBean(Shipping.class).shipped;
+            eventually(() -> assertThat(shipped).hasSameSizeAs(orders));
+            assertThat(shipped.stream().collect(Collectors.groupingBy(Order::id))).isEqualTo(orders.stream().collect(Collectors.groupingBy(Order::id)));
+        });
+    }
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @CausalListener(topic = "sales", oncePerApplication = true, concurrency = 1)
+    @interface OneAtATime {}
+
+    static class Written {
+
+        @CausalListener(topic = "sales", oncePerApplication = true)
+        void nothing(String order) {}
+
+        @CausalListener(topic = "sales", oncePerApplication = true, concurrency = 1, attempts = 5)
+        void defaultsOfOthers(String order) {}
+
+        @OneAtATime
+        void composed(String order) {}
+    }
+
+    @Test
+    void attributesCountAlsoIfTheyEqualTheDefaultsOfOtherListeners() {
+        Map<String, List<Integer>> found = new HashMap<>();
+        SubscriberRegistry registry = new SubscriberRegistry() {
+            @Override
+            public void add(Subscriber<?> subscriber) {
+                found.put(subscriber.name(), List.of(subscriber.options().concurrency(), subscriber.options().attempts()));
+            }
+
+            @Override
+            public String objectionToOnce(String topic) {
+                return null;
+            }
+        };
+
+        context.withBean("a", Written.class)
+                .withBean(SubscriberRegistry.class, () -> registry, definition -> definition.setPrimary(true))
+                .run(started -> assertThat(found)
+                        .isEqualTo(Map.of("a.nothing", List.of(4, 35), "a.defaultsOfOthers", List.of(1, 5), "a.composed", List.of(1, 35))));
+    }
+
+    static class Wrong {
+
+        @CausalListener(topic = "prices", oncePerApplication = true)
+        void notDurable(String price) {}
+
+        @CausalListener(topic = "sales", key = "#order")
+        void keyAlone(String order) {}
+
+        @CausalListener(topic = "sales", oncePerApplication = true, exactlyOnce = true)
+        void both(String order) {}
+
+        @CausalListener(topic = "sales", oncePerApplication = true, key = "#ordr.id")
+        void typo(Order order) {}
+    }
+
+    @Test
+    void theStartNamesAllWrongListeners() {
+        context.withBean(Wrong.class).run(started -> assertThat(started)
+                .getFailure()
+                .hasMessageContainingAll(
+                        "coordination.messages.topics[prices].publish=durable", "Add oncePerApplication = true", "Remove exactlyOnce", "#ordr"));
+    }
+
+    @Test
+    void aUserWhoMayNotCreateTheTablesWorksAsBeforeAndIsToldTheScript(CapturedOutput output) {
+        createTablesOfLastRelease();
+        admin.execute("create user shop password 'shop'; grant select, insert, update, delete on coordination_outbox to shop");
+        ApplicationContextRunner restricted = context.withPropertyValues(
+                "spring.datasource.url=" + url.substring(0, url.indexOf(';')), "spring.datasource.username=shop", "spring.datasource.password=shop",
+                "coordination.jdbc.initialize-schema=never");
+
+        restricted.withBean(Mails.class).run(started -> {
+            publishUntilHandled(started, "order");
+            assertThat(started.getBean(Mails.class).mailed).containsExactly("order");
+            assertThat(started.getBean(DurableListeners.class).backlogs()).isEmpty();
+        });
+
+        assertThat(output).containsOnlyOnce("Run io/coordination/jdbc/durable.sql");
+        restricted.withBean(Shipping.class).run(started -> assertThat(started).getFailure().hasMessageContaining("Create them with io/coordination/jdbc/durable.sql"));
+    }
+
+    @Test
+    void aScriptThatFailsDoesNotStopTheStart(CapturedOutput output) {
+        String tooLongWithASuffix = "o".repeat(62);
+        copies.start("MARIADB", List.of(Application.class), DURABLE, "--coordination.jdbc.outbox-table=" + tooLongWithASuffix);
+
+        assertThat(output).contains("Run io/coordination/jdbc/durable.sql");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void listenersGetEachMessageOnceIfTheDatabaseAnswersOnlyAfterTheStart(boolean hasTables) {
+        createTablesOfLastRelease();
+        if (hasTables) {
+            new ResourceDatabasePopulator(new ClassPathResource(JdbcDurableStore.SCRIPT)).execute(admin.getDataSource());
+        }
+        AtomicBoolean isUp = new AtomicBoolean();
+        DataSource late = new AbstractDataSource() {
+            @Override
+            public Connection getConnection() throws SQLException {
+                if (!isUp.get()) {
+                    throw new SQLException("Connection refused", "08001");
+                }
+                return admin.getDataSource().getConnection();
+            }
+
+            @Override
+            public Connection getConnection(String user, String password) throws SQLException {
+                return getConnection();
+            }
+        };
+
+        context.withBean(DataSource.class, () -> late).withBean(Mails.class).withPropertyValues("coordination.jdbc.initialize-schema=never").run(started -> {
+            isUp.set(true);
+            publishUntilHandled(started, "first");
+            publishUntilHandled(started, "second");
+
+            eventually(() -> assertThat(started.getBean(Mails.class).mailed).containsExactly("first", "second"));
+        });
+    }
+
+    @EnableAutoConfiguration
+    static class Application {}
+
+    static class Stuck {
+
+        final AtomicInteger prices = new AtomicInteger();
+
+        @CausalListener(topic = "sales", attempts = Integer.MAX_VALUE)
+        void mail(String order) throws IOException {
+            throw new IOException("The mail server does not answer.");
+        }
+
+        @CausalListener("prices")
+        void clear(String price) {
+            prices.incrementAndGet();
+        }
+    }
+
+    @Test
+    void aStuckDurableTopicHoldsUpNoOtherTopic() {
+        context.withBean(Stuck.class).withPropertyValues("coordination.messages.window=8").run(started -> {
+            for (int number = 0; number < 200; number++) {
+                messages(started).publish("sales", "order");
+                messages(started).publish("prices", "tea");
+            }
+
+            eventually(() -> assertThat(started.getBean(Stuck.class).prices).hasValue(200));
+        });
+    }
+
+    @Test
+    void aListenerGetsTheMessagesOfAnInstanceThatDoesNotWriteTheLog() {
+        ConfigurableApplicationContext first = copies.start("H2", List.of(Application.class, Shipping.class), DURABLE);
+        ConfigurableApplicationContext second = copies.start("H2", List.of(Application.class, Shipping.class), DURABLE);
+        ConfigurableApplicationContext withoutTables = copies.start("H2", List.of(Application.class), DURABLE,
+                "--spring.autoconfigure.exclude=" + DurableTopicsAutoConfiguration.class.getName());
+        List<Order> orders = IntStream.range(0, 30).mapToObj(number -> new Order(number, 0)).toList();
+        Stream.of(first, second).forEach(copy -> IntStream.range(0, 4).forEach(each -> copy.getBean(Shipping.class).together.countDown()));
+
+        orders.forEach(order -> publishUntilHandled(order.id() % 2 == 0 ? withoutTables : first, order));
+
+        eventually(() -> assertThat(first.getBean(DurableListeners.class).backlogs()).extracting(ListenerBacklog::messages).containsExactly(0L));
+        assertThat(Stream.of(first, second).flatMap(copy -> copy.getBean(Shipping.class).shipped.stream())).containsExactlyInAnyOrderElementsOf(orders);
+    }
+
+    private void createTablesOfLastRelease() {
+        new ResourceDatabasePopulator(new ClassPathResource(OutboxTable.SCRIPT)).execute(admin.getDataSource());
+    }
+
+    private static void publishUntilHandled(ApplicationContext application, Object payload) {
+        messages(application).publish("sales", payload, PublishOptions.defaults().withGuarantee(Guarantee.HANDLED)).toCompletableFuture().join();
+    }
+
+    private static CrossInstanceSynchronizer messages(ApplicationContext application) {
+        return application.getBean(CrossInstanceSynchronizer.class);
+    }
+}
