@@ -1,8 +1,8 @@
 package io.coordination.durable;
 
-import io.coordination.time.Scheduler.Scheduled;
 import io.coordination.causal.MessageId;
 import io.coordination.causal.NotConfirmedException;
+import io.coordination.time.Scheduler.Scheduled;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

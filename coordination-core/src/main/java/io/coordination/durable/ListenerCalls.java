@@ -1,6 +1,5 @@
 package io.coordination.durable;
 
-import io.coordination.time.Scheduler.Scheduled;
 import io.coordination.causal.ClockOrder;
 import io.coordination.causal.DeadLetter;
 import io.coordination.causal.ReceivedMessage;
@@ -8,6 +7,7 @@ import io.coordination.causal.Subscriber;
 import io.coordination.causal.VectorClock;
 import io.coordination.channel.Body;
 import io.coordination.runtime.RunningBody;
+import io.coordination.time.Scheduler.Scheduled;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.coordination.durable;
 
-import java.util.OptionalLong;
 import io.coordination.ProcessId;
 import io.coordination.causal.MessageId;
 import io.coordination.causal.Outbox;
 import io.coordination.channel.Body;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /**
  * Keeps the messages of durable topics in commit order. A message is written without a position, and gets one after its commit. So a

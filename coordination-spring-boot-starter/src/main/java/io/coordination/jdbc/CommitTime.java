@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+
 /**
  * Writes the time of the commit into the messages of a transaction, just before that commit. So a transaction that publishes first and
  * commits last comes last in the log. A message that is published during the commit keeps the time of its insert.
@@ -56,10 +57,12 @@ final class CommitTime implements TransactionSynchronization {
             List<String> part = keys.subList(from, Math.min(keys.size(), from + KEYS_IN_A_STATEMENT));
             int unused = transaction.runInside(jdbc -> {
                 Dialect dialect = Dialect.of(jdbc);
-                return dialect.updateInCallersTransaction(jdbc, new Sql("update " + dialect.byId(tables.log) + " set committed_at = ")
-                        .add(dialect.statementTime())
-                        .add(" where ")
-                        .add(dialect.in("id", part)));
+                return dialect.updateInCallersTransaction(
+                        jdbc,
+                        new Sql("update " + dialect.byId(tables.log) + " set committed_at = ")
+                                .add(dialect.statementTime())
+                                .add(" where ")
+                                .add(dialect.in("id", part)));
             });
         }
     }

@@ -106,7 +106,8 @@ final class ConnectionPool implements AutoCloseable {
         try {
             if (!permits.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw new SQLTransientConnectionException(
-                        "All connections of the starter have waited for the database for " + timeout.toMillis() + " ms.");
+                        "All connections of the starter have waited for the database for " + timeout.toMillis()
+                                + " ms.");
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

@@ -1,6 +1,5 @@
 package io.coordination.jdbc;
 
-import java.util.function.Function;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +68,11 @@ record ConnectionRecipe(
                 connection.setSchema(schema);
             }
             Dialect dialect = Dialect.of(connection);
-            for (String sql : Stream.concat(initSql.stream(), Stream.concat(Stream.ofNullable(dialect.shortLockTimeout()), Stream.ofNullable(setUp.apply(dialect))))
+            for (String sql : Stream.concat(
+                            initSql.stream(),
+                            Stream.concat(
+                                    Stream.ofNullable(dialect.shortLockTimeout()),
+                                    Stream.ofNullable(setUp.apply(dialect))))
                     .toList()) {
                 try (Statement statement = connection.createStatement()) {
                     statement.execute(sql);

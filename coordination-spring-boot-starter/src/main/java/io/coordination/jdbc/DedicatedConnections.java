@@ -1,7 +1,5 @@
 package io.coordination.jdbc;
 
-import java.util.function.Consumer;
-import java.util.function.Function;
 import io.coordination.jdbc.ConnectionPool.Purpose;
 import io.coordination.jdbc.ConnectionPool.Work;
 import java.sql.Connection;
@@ -12,6 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,13 +51,21 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
 
     /** Opens nothing yet. */
     public DedicatedConnections(DataSource application, LockTable table) {
-        this(application, table.name(), dialect -> null, reason -> log.warn(
-                "Locks cannot open connections of their own, and use the pool of the application: {}. While that pool is exhausted, no lock is granted"
-                        + " or renewed. Give the locks a DataSource of their own, and name it in coordination.jdbc.data-source.",
-                reason));
+        this(
+                application,
+                table.name(),
+                dialect -> null,
+                reason -> log.warn(
+                        "Locks cannot open connections of their own, and use the pool of the application: {}. While that pool is exhausted, no lock is granted"
+                                + " or renewed. Give the locks a DataSource of their own, and name it in coordination.jdbc.data-source.",
+                        reason));
     }
 
-    private DedicatedConnections(DataSource application, String table, Function<Dialect, @Nullable String> setUp, Consumer<String> usesPool) {
+    private DedicatedConnections(
+            DataSource application,
+            String table,
+            Function<Dialect, @Nullable String> setUp,
+            Consumer<String> usesPool) {
         this.application = KnownDataSources.outsideOfTransactions(application);
         this.table = table;
         this.setUp = setUp;
@@ -66,8 +74,13 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
 
     /** Connections for durable topics, whose work a full pool only delays. */
     static DedicatedConnections forMessages(DataSource application, OutboxTable table) {
-        return new DedicatedConnections(application, table.name(), Dialect::idleTransactionTimeout,
-                reason -> log.info("Durable topics cannot open connections of their own, and use the pool of the application: {}.", reason));
+        return new DedicatedConnections(
+                application,
+                table.name(),
+                Dialect::idleTransactionTimeout,
+                reason -> log.info(
+                        "Durable topics cannot open connections of their own, and use the pool of the application: {}.",
+                        reason));
     }
 
     /** Opens a connection that the caller may keep. If that is impossible, it comes from the application's pool. */

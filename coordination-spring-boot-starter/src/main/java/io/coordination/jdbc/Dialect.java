@@ -1,7 +1,5 @@
 package io.coordination.jdbc;
 
-import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -9,6 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DuplicateKeyException;
@@ -170,23 +170,35 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Other
     /** The place of a column's value among texts, from 1. */
     default Sql placeIn(String column, List<String> texts) {
         return new Sql("case " + column + " ")
-                .addEach(IntStream.range(0, texts.size()).boxed().toList(), " ", i -> new Sql("when ? then " + (i + 1), texts.get(i)))
+                .addEach(
+                        IntStream.range(0, texts.size()).boxed().toList(),
+                        " ",
+                        i -> new Sql("when ? then " + (i + 1), texts.get(i)))
                 .add(" end");
     }
 
     /** The rows of an insert. Their values are of the types {@link String} and {@link Long}. */
     default Sql rows(List<List<Object>> rows) {
-        return new Sql("values ").addEach(rows, ", ", row -> new Sql("(?" + ", ?".repeat(row.size() - 1) + ")", row.toArray()));
+        return new Sql("values ")
+                .addEach(rows, ", ", row -> new Sql("(?" + ", ?".repeat(row.size() - 1) + ")", row.toArray()));
     }
 
     /** The results of a query for each of several texts. */
     default Sql forEach(List<String> texts, UnaryOperator<Sql> query) {
-        return new Sql("").addEach(texts, " union all ", text -> new Sql("(").add(query.apply(new Sql("?", text))).add(")"));
+        return new Sql("")
+                .addEach(
+                        texts,
+                        " union all ",
+                        text -> new Sql("(")
+                                .add(query.apply(new Sql("?", text)))
+                                .add(")"));
     }
 
     /** Joins one row of a large table to each row so far, through an index. */
     default Sql lookUp(String table, String alias, Sql condition) {
-        return new Sql("left join " + table + " " + alias + " on ").add(condition).add(" where " + alias + ".id is not null");
+        return new Sql("left join " + table + " " + alias + " on ")
+                .add(condition)
+                .add(" where " + alias + ".id is not null");
     }
 
     // ---- the caller's transaction

@@ -3,6 +3,7 @@ package io.coordination.jdbc;
 import io.coordination.ProcessId;
 import io.coordination.causal.MessageId;
 import io.coordination.durable.Cursor;
+import io.coordination.durable.Cursor.Kind;
 import io.coordination.durable.ListenerName;
 import io.coordination.durable.LogEntry;
 import io.coordination.jdbc.ConnectionPool.Purpose;
@@ -16,7 +17,6 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.dao.DataAccessException;
-import io.coordination.durable.Cursor.Kind;
 
 /**
  * The names, ids and connections of the tables of durable topics. Ids are digests that include application and cluster. So each index
@@ -27,7 +27,8 @@ final class DurableTables {
     /** Begins the id of a redelivery in the log. The id of the dead letter follows. */
     static final String REDELIVERY = "again:";
 
-    static final String ENTRY_COLUMNS = "l.log_position, l.sender, l.message_number, l.payload, l.id, l.listener, l.node";
+    static final String ENTRY_COLUMNS =
+            "l.log_position, l.sender, l.message_number, l.payload, l.id, l.listener, l.node";
     static final String LOG_COLUMNS = "id, topic_id, log_position, committed_at, sender, message_number, payload";
     static final String CURSOR_COLUMNS = "id, scope_id, kind, topic, listener, node, log_position, seen_at";
 
@@ -57,7 +58,9 @@ final class DurableTables {
     }
 
     String id(String... texts) {
-        return TableFormat.digest(Stream.concat(Stream.of(scope), Stream.of(texts)).toList()).substring(0, 32);
+        return TableFormat.digest(
+                        Stream.concat(Stream.of(scope), Stream.of(texts)).toList())
+                .substring(0, 32);
     }
 
     /** Also the id of the topic's head. */
@@ -82,7 +85,8 @@ final class DurableTables {
     boolean exist() {
         try {
             return own.run(jdbc -> {
-                Stream.of(log, cursor, delivery, key, deadLetter).forEach(table -> jdbc.execute("select 1 from " + table + " where 1 = 0"));
+                Stream.of(log, cursor, delivery, key, deadLetter)
+                        .forEach(table -> jdbc.execute("select 1 from " + table + " where 1 = 0"));
                 return !(Dialect.of(jdbc) instanceof OtherDialect);
             });
         } catch (DataAccessException failure) {
@@ -120,31 +124,46 @@ final class DurableTables {
 
     /** Reads the position of a cursor, and locks its row. */
     List<Long> lock(Statements statements, String id) {
-        return statements.query(new Sql("select log_position from " + cursor + " where id = ? for update", id), DurableTables::number);
+        return statements.query(
+                new Sql("select log_position from " + cursor + " where id = ? for update", id), DurableTables::number);
     }
 
     /** Runs statements under the lock on the head or the start of a topic. It creates both if they are missing. */
-    <T> T underLock(String topic, String id, Function<Function<Statements, Optional<T>>, Optional<T>> transaction, Function<Statements, T> body) {
+    <T> T underLock(
+            String topic,
+            String id,
+            Function<Function<Statements, Optional<T>>, Optional<T>> transaction,
+            Function<Statements, T> body) {
         // The lock comes first: on MariaDB and MySQL, an earlier read would hide the writes of its last holder
         Function<Statements, Optional<T>> locked = statements -> {
             List<Long> row = lock(statements, id);
             statements.send();
             return row.isEmpty() ? Optional.empty() : Optional.of(body.apply(statements));
         };
-        return transaction.apply(locked).or(() -> {
-            create(topic);
-            return transaction.apply(locked);
-        }).orElseThrow();
+        return transaction
+                .apply(locked)
+                .or(() -> {
+                    create(topic);
+                    return transaction.apply(locked);
+                })
+                .orElseThrow();
     }
 
     /** If two instances create a topic at once, one fails, and finds it at its next attempt. */
     private void create(String topic) {
         boolean unused = transaction(Commit.DURABLE, statements -> {
-            if (statements.queryNow(new Sql("select 1 from " + cursor + " where id = ?", topicId(topic)), DurableTables::number).isEmpty()) {
+            if (statements
+                    .queryNow(
+                            new Sql("select 1 from " + cursor + " where id = ?", topicId(topic)), DurableTables::number)
+                    .isEmpty()) {
                 for (Kind kind : List.of(Kind.HEAD, Kind.START)) {
-                    statements.execute(new Sql("insert into " + cursor + " (" + CURSOR_COLUMNS + ") values (?, ?, ?, ?, '', '', 0, "
+                    statements.execute(new Sql(
+                            "insert into " + cursor + " (" + CURSOR_COLUMNS + ") values (?, ?, ?, ?, '', '', 0, "
                                     + statements.dialect.now() + ")" + statements.dialect.unlessPresent(),
-                            kind == Kind.HEAD ? topicId(topic) : startId(topic), scope, kind.name(), topic));
+                            kind == Kind.HEAD ? topicId(topic) : startId(topic),
+                            scope,
+                            kind.name(),
+                            topic));
                 }
             }
             return true;
@@ -171,6 +190,9 @@ final class DurableTables {
                 row.getLong(1),
                 new MessageId(ProcessId.parse(row.getString(2)), row.getLong(3)),
                 JdbcOutbox.decode(row.getString(4)),
-                listener == null ? null : new LogEntry.Redelivery(row.getString(5).substring(REDELIVERY.length()), listener, row.getString(7)));
+                listener == null
+                        ? null
+                        : new LogEntry.Redelivery(
+                                row.getString(5).substring(REDELIVERY.length()), listener, row.getString(7)));
     }
 }

@@ -1,14 +1,15 @@
 package io.coordination.jdbc;
 
 import io.coordination.ProcessId;
+import io.coordination.causal.Envelope;
 import io.coordination.causal.MessageId;
 import io.coordination.channel.Body;
+import io.coordination.durable.TopicLog.Originals;
 import io.coordination.jdbc.Dialect.Commit;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import io.coordination.causal.Envelope;
-import io.coordination.durable.TopicLog.Originals;
+
 /**
  * Copies messages into the log that their publishers have not written there. A mark for each topic and sender has the highest number
  * that was copied, so that each message is copied once. It changes only under the lock on the head of the topic.
@@ -32,7 +33,11 @@ final class ForeignMessages {
     void announce(ProcessId writer) {
         boolean unused = tables.transaction(Commit.DURABLE, statements -> {
             put(statements, "WRITER", "", writer.toString(), 0);
-            Sql old = new Sql("select id from " + tables.cursor + " where scope_id = ? and seen_at < " + statements.dialect.now() + " - ? limit 1000", scope, KEPT_FOR);
+            Sql old = new Sql(
+                    "select id from " + tables.cursor + " where scope_id = ? and seen_at < " + statements.dialect.now()
+                            + " - ? limit 1000",
+                    scope,
+                    KEPT_FOR);
             List<String> ids = statements.queryNow(old, DurableTables::text);
             if (!ids.isEmpty()) {
                 statements.execute(DurableTables.delete(statements.dialect, tables.cursor, ids));
@@ -46,20 +51,29 @@ final class ForeignMessages {
         if (isDurable && tables.separately(statements -> find(statements, "", sender.toString())) >= 0) {
             return false;
         }
-        return tables.underLock(topic, tables.topicId(topic), body -> tables.transaction(Commit.DURABLE, body), statements -> {
-            // An instance of release 0.2 may have taken over a message that is in the log
-            List<String> keys = statements.query(
-                    new Sql("select id from " + outbox.table.name() + " where sender = ? and message_number = ?", id.sender().toString(), id.number()),
-                    DurableTables::text);
-            if (find(statements, topic, id.sender().toString()) < id.number() && keys.stream().noneMatch(outbox.keys::isLogged)) {
-                statements.execute(new Sql("insert into " + tables.log + " (" + DurableTables.LOG_COLUMNS + ") values (?, ?, 0, ",
-                                tables.id(topic, id.toString()), tables.topicId(topic))
-                        .add(statements.dialect.statementTime())
-                        .add(", ?, ?, ?)", id.sender().toString(), id.number(), JdbcOutbox.encode(payload)));
-                put(statements, "SENDER", topic, id.sender().toString(), id.number());
-            }
-            return true;
-        });
+        return tables.underLock(
+                topic, tables.topicId(topic), body -> tables.transaction(Commit.DURABLE, body), statements -> {
+                    // An instance of release 0.2 may have taken over a message that is in the log
+                    List<String> keys = statements.query(
+                            new Sql(
+                                    "select id from " + outbox.table.name()
+                                            + " where sender = ? and message_number = ?",
+                                    id.sender().toString(),
+                                    id.number()),
+                            DurableTables::text);
+                    if (find(statements, topic, id.sender().toString()) < id.number()
+                            && keys.stream().noneMatch(outbox.keys::isLogged)) {
+                        statements.execute(new Sql(
+                                        "insert into " + tables.log + " (" + DurableTables.LOG_COLUMNS
+                                                + ") values (?, ?, 0, ",
+                                        tables.id(topic, id.toString()),
+                                        tables.topicId(topic))
+                                .add(statements.dialect.statementTime())
+                                .add(", ?, ?, ?)", id.sender().toString(), id.number(), JdbcOutbox.encode(payload)));
+                        put(statements, "SENDER", topic, id.sender().toString(), id.number());
+                    }
+                    return true;
+                });
     }
 
     /** The highest number of a sender's messages in the outbox; the sender is null for those without a number. */
@@ -69,12 +83,14 @@ final class ForeignMessages {
         Sql find = new Sql("select topic, sender, max(message_number) from " + outbox.table.name() + " where ")
                 .add(unlogged(owner))
                 .add(" group by topic, sender order by topic, case when sender is null then 1 else 0 end, sender");
-        List<Left> all = tables.bulkTransaction(statements -> statements.query(find, (row, index) -> new Left(row.getString(1), row.getString(2), row.getLong(3))));
+        List<Left> all = tables.bulkTransaction(statements ->
+                statements.query(find, (row, index) -> new Left(row.getString(1), row.getString(2), row.getLong(3))));
         for (Left left : all) {
-            boolean unused = tables.underLock(left.topic(), tables.topicId(left.topic()), tables::bulkTransaction, statements -> {
-                adopt(statements, owner, left, originals);
-                return true;
-            });
+            boolean unused = tables.underLock(
+                    left.topic(), tables.topicId(left.topic()), tables::bulkTransaction, statements -> {
+                        adopt(statements, owner, left, originals);
+                        return true;
+                    });
         }
     }
 
@@ -82,38 +98,65 @@ final class ForeignMessages {
         String table = outbox.table.name();
         String sender = left.sender();
         long mark = sender == null ? -1 : find(statements, left.topic(), sender);
-        Sql rows = unlogged(owner).add(" and topic = ? and ", left.topic())
-                .add(sender == null ? new Sql("sender is null") : new Sql("sender = ? and message_number <= ?", sender, left.highest()));
-        statements.execute(new Sql("insert into " + tables.log + " (" + DurableTables.LOG_COLUMNS + ") select id, ?, 0, ", tables.topicId(left.topic()))
+        Sql rows = unlogged(owner)
+                .add(" and topic = ? and ", left.topic())
+                .add(
+                        sender == null
+                                ? new Sql("sender is null")
+                                : new Sql("sender = ? and message_number <= ?", sender, left.highest()));
+        statements.execute(new Sql(
+                        "insert into " + tables.log + " (" + DurableTables.LOG_COLUMNS + ") select id, ?, 0, ",
+                        tables.topicId(left.topic()))
                 .add(statements.dialect.statementTime())
-                .add(", coalesce(sender, owner), coalesce(message_number, greatest(written_at, 1)), payload from " + table + " where ")
+                .add(", coalesce(sender, owner), coalesce(message_number, greatest(written_at, 1)), payload from "
+                        + table + " where ")
                 .add(rows)
                 .add(" and coalesce(message_number, 0) > ?", mark));
         // The owner may still run, and have committed further messages meanwhile
-        statements.execute((originals == Originals.KEEP ? new Sql("update " + table + " set id = ").add(outbox.keys.asLogged()) : new Sql("delete from " + table))
+        statements.execute((originals == Originals.KEEP
+                        ? new Sql("update " + table + " set id = ").add(outbox.keys.asLogged())
+                        : new Sql("delete from " + table))
                 .add(" where ")
                 .add(rows)
-                .add(" and (coalesce(message_number, 0) <= ? or exists (select 1 from " + tables.log + " l where l.id = " + table + ".id))", mark));
+                .add(
+                        " and (coalesce(message_number, 0) <= ? or exists (select 1 from " + tables.log
+                                + " l where l.id = " + table + ".id))",
+                        mark));
         if (sender != null && left.highest() > mark) {
             put(statements, "SENDER", left.topic(), sender, left.highest());
         }
     }
 
     private Sql unlogged(ProcessId owner) {
-        return new Sql("owner = ? and application = ? and ", owner.toString(), outbox.table.application()).add(outbox.keys.isUnlogged());
+        return new Sql("owner = ? and application = ? and ", owner.toString(), outbox.table.application())
+                .add(outbox.keys.isUnlogged());
     }
 
     /** Returns the number in a row; -1 if there is none. */
     private long find(Statements statements, String topic, String process) {
         Sql sql = new Sql("select log_position from " + tables.cursor + " where id = ?", tables.id(topic, process));
-        return statements.queryNow(sql, DurableTables::number).stream().findFirst().orElse(-1L);
+        return statements.queryNow(sql, DurableTables::number).stream()
+                .findFirst()
+                .orElse(-1L);
     }
 
     private void put(Statements statements, String kind, String topic, String process, long number) {
         String id = tables.id(topic, process);
         String now = statements.dialect.now();
-        statements.execute(find(statements, topic, process) >= 0
-                ? new Sql("update " + tables.cursor + " set log_position = ?, seen_at = " + now + " where id = ?", number, id)
-                : new Sql("insert into " + tables.cursor + " (" + DurableTables.CURSOR_COLUMNS + ") values (?, ?, ?, ?, '', ?, ?, " + now + ")", id, scope, kind, topic, process, number));
+        statements.execute(
+                find(statements, topic, process) >= 0
+                        ? new Sql(
+                                "update " + tables.cursor + " set log_position = ?, seen_at = " + now + " where id = ?",
+                                number,
+                                id)
+                        : new Sql(
+                                "insert into " + tables.cursor + " (" + DurableTables.CURSOR_COLUMNS
+                                        + ") values (?, ?, ?, ?, '', ?, ?, " + now + ")",
+                                id,
+                                scope,
+                                kind,
+                                topic,
+                                process,
+                                number));
     }
 }

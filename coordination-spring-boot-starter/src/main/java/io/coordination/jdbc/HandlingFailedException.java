@@ -1,6 +1,7 @@
 package io.coordination.jdbc;
 
 import io.coordination.causal.Inbox;
+
 /** Carries a checked exception of a handler out of its transaction, and ends that. */
 final class HandlingFailedException extends RuntimeException {
 

@@ -1,11 +1,13 @@
 package io.coordination.jdbc;
 
 import io.coordination.durable.Cursor;
+import io.coordination.durable.Cursor.Kind;
+import io.coordination.durable.Cursors;
 import io.coordination.durable.Cursors.Changes;
 import io.coordination.durable.Cursors.Waiting;
-import io.coordination.durable.Cursors;
 import io.coordination.durable.ListenerName;
 import io.coordination.durable.TopicProgress;
+import io.coordination.durable.TopicProgress.Pending;
 import io.coordination.jdbc.Dialect.Commit;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -16,8 +18,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import io.coordination.durable.Cursor.Kind;
-import io.coordination.durable.TopicProgress.Pending;
 
 /** The cursors of durable topics in a table. Changes of a topic lock the row of its start. */
 final class JdbcCursors implements Cursors {
@@ -33,11 +33,14 @@ final class JdbcCursors implements Cursors {
 
     @Override
     public List<TopicProgress> look(String node, Collection<ListenerName> listeners) {
-        List<String> ids = listeners.stream().map(listener -> tables.id(listener, node)).toList();
+        List<String> ids =
+                listeners.stream().map(listener -> tables.id(listener, node)).toList();
         List<Found> found = tables.separately(statements -> {
             Dialect dialect = statements.dialect;
             if (!ids.isEmpty()) {
-                statements.execute(new Sql("update " + dialect.byId(tables.cursor) + " set seen_at = " + dialect.now() + " where ").add(dialect.in("id", ids)));
+                statements.execute(
+                        new Sql("update " + dialect.byId(tables.cursor) + " set seen_at = " + dialect.now() + " where ")
+                                .add(dialect.in("id", ids)));
             }
             return statements.query(select(dialect), JdbcCursors::read);
         });
@@ -48,17 +51,31 @@ final class JdbcCursors implements Cursors {
     private Sql select(Dialect dialect) {
         String inLog = "(select l.log_position from " + tables.log + " l where l.topic_id = c.id";
         String firstInLog = " order by l.topic_id, l.log_position limit 1), ";
-        return new Sql("select c.kind, c.topic, c.listener, c.node, c.log_position, c.seen_at, " + dialect.now() + ", "
+        return new Sql(
+                "select c.kind, c.topic, c.listener, c.node, c.log_position, c.seen_at, " + dialect.now() + ", "
                         + inLog + firstInLog + inLog + " and l.log_position > 0" + firstInLog
-                        + "(select d.log_position from " + tables.delivery + " d where d.listener_id = c.id order by d.listener_id, d.log_position limit 1), "
-                        + "(select k.due_at from " + tables.key + " k where k.listener_id = c.id order by k.listener_id, k.due_at limit 1)"
+                        + "(select d.log_position from " + tables.delivery
+                        + " d where d.listener_id = c.id order by d.listener_id, d.log_position limit 1), "
+                        + "(select k.due_at from " + tables.key
+                        + " k where k.listener_id = c.id order by k.listener_id, k.due_at limit 1)"
                         + " from " + tables.cursor + " c where c.scope_id = ?",
                 tables.scope);
     }
 
     private static Found read(ResultSet row, int index) throws SQLException {
-        Cursor cursor = new Cursor(Kind.valueOf(row.getString(1)), row.getString(2), row.getString(3), row.getString(4), row.getLong(5), row.getLong(6));
-        return new Found(cursor, row.getLong(7), orMaximum(row, 8), orMaximum(row, 9), new Pending(orMaximum(row, 10), orMaximum(row, 11)));
+        Cursor cursor = new Cursor(
+                Kind.valueOf(row.getString(1)),
+                row.getString(2),
+                row.getString(3),
+                row.getString(4),
+                row.getLong(5),
+                row.getLong(6));
+        return new Found(
+                cursor,
+                row.getLong(7),
+                orMaximum(row, 8),
+                orMaximum(row, 9),
+                new Pending(orMaximum(row, 10), orMaximum(row, 11)));
     }
 
     private static long orMaximum(ResultSet row, int column) throws SQLException {
@@ -67,7 +84,10 @@ final class JdbcCursors implements Cursors {
     }
 
     private static List<TopicProgress> byTopic(List<Found> all) {
-        return all.stream().collect(Collectors.groupingBy(found -> found.cursor().topic())).entrySet().stream()
+        return all.stream()
+                .collect(Collectors.groupingBy(found -> found.cursor().topic()))
+                .entrySet()
+                .stream()
                 .map(topic -> progress(topic.getKey(), topic.getValue()))
                 .toList();
     }
@@ -79,60 +99,98 @@ final class JdbcCursors implements Cursors {
                 rows.stream().map(Found::cursor).toList(),
                 rows.stream().anyMatch(row -> row.lowest() == 0),
                 rows.stream().mapToLong(Found::first).min().orElseThrow(),
-                rows.stream().filter(row -> row.cursor().isListener()).collect(Collectors.toMap(row -> row.cursor().listener(), Found::pending)));
+                rows.stream()
+                        .filter(row -> row.cursor().isListener())
+                        .collect(Collectors.toMap(row -> row.cursor().listener(), Found::pending)));
     }
 
     @Override
     public Changes change(String topic, Function<TopicProgress, Changes> decision) {
-        return tables.underLock(topic, tables.startId(topic), body -> tables.transaction(Commit.DURABLE, body), statements -> {
-            List<Found> rows = statements.queryNow(select(statements.dialect), JdbcCursors::read).stream()
-                    .filter(row -> row.cursor().topic().equals(topic))
-                    .toList();
-            Set<String> present = rows.stream().map(row -> tables.id(row.cursor())).collect(Collectors.toSet());
-            Changes changes = decision.apply(progress(topic, rows));
-            // In the order in which other statements lock these rows
-            changes.put().stream()
-                    .sorted(Comparator.comparing(tables::id))
-                    .forEach(cursor -> statements.execute(present.contains(tables.id(cursor)) ? update(cursor) : insert(cursor)));
-            if (!changes.delete().isEmpty()) {
-                statements.execute(DurableTables.delete(statements.dialect, tables.cursor, changes.delete().stream().map(tables::id).toList()));
-            }
-            return changes;
-        });
+        return tables.underLock(
+                topic, tables.startId(topic), body -> tables.transaction(Commit.DURABLE, body), statements -> {
+                    List<Found> rows = statements.queryNow(select(statements.dialect), JdbcCursors::read).stream()
+                            .filter(row -> row.cursor().topic().equals(topic))
+                            .toList();
+                    Set<String> present =
+                            rows.stream().map(row -> tables.id(row.cursor())).collect(Collectors.toSet());
+                    Changes changes = decision.apply(progress(topic, rows));
+                    // In the order in which other statements lock these rows
+                    changes.put().stream()
+                            .sorted(Comparator.comparing(tables::id))
+                            .forEach(cursor -> statements.execute(
+                                    present.contains(tables.id(cursor)) ? update(cursor) : insert(cursor)));
+                    if (!changes.delete().isEmpty()) {
+                        statements.execute(DurableTables.delete(
+                                statements.dialect,
+                                tables.cursor,
+                                changes.delete().stream().map(tables::id).toList()));
+                    }
+                    return changes;
+                });
     }
 
     private Sql update(Cursor cursor) {
-        return new Sql("update " + tables.cursor + " set kind = ?, log_position = greatest(log_position, ?), seen_at = ? where id = ?",
-                cursor.kind().name(), cursor.position(), cursor.seenAt(), tables.id(cursor));
+        return new Sql(
+                "update " + tables.cursor
+                        + " set kind = ?, log_position = greatest(log_position, ?), seen_at = ? where id = ?",
+                cursor.kind().name(),
+                cursor.position(),
+                cursor.seenAt(),
+                tables.id(cursor));
     }
 
     private Sql insert(Cursor cursor) {
-        return new Sql("insert into " + tables.cursor + " (" + DurableTables.CURSOR_COLUMNS + ") values (?, ?, ?, ?, ?, ?, ?, ?)",
-                tables.id(cursor), tables.scope, cursor.kind().name(), cursor.topic(), cursor.listener(), cursor.node(), cursor.position(), cursor.seenAt());
+        return new Sql(
+                "insert into " + tables.cursor + " (" + DurableTables.CURSOR_COLUMNS
+                        + ") values (?, ?, ?, ?, ?, ?, ?, ?)",
+                tables.id(cursor),
+                tables.scope,
+                cursor.kind().name(),
+                cursor.topic(),
+                cursor.listener(),
+                cursor.node(),
+                cursor.position(),
+                cursor.seenAt());
     }
 
     @Override
     public void advance(ListenerName listener, String node, long position) {
         List<String> ids = List.of(tables.id(listener, ""), tables.id(listener, node));
-        AtomicInteger unused = tables.separately(statements -> statements.count(
-                new Sql("update " + statements.dialect.byId(tables.cursor) + " set log_position = ? where log_position < ? and ", position, position)
-                        .add(statements.dialect.in("id", ids))));
+        AtomicInteger unused = tables.separately(statements -> statements.count(new Sql(
+                        "update " + statements.dialect.byId(tables.cursor)
+                                + " set log_position = ? where log_position < ? and ",
+                        position,
+                        position)
+                .add(statements.dialect.in("id", ids))));
     }
 
     @Override
     public Waiting deliveries(Cursor listener, long position) {
-        return waiting(new Sql("select count(*) from " + tables.delivery + " where listener_id = ?", tables.id(listener)), tables.topicId(listener.topic()), position);
+        return waiting(
+                new Sql("select count(*) from " + tables.delivery + " where listener_id = ?", tables.id(listener)),
+                tables.topicId(listener.topic()),
+                position);
     }
 
     @Override
     public Waiting unsequenced(String topic) {
         String topicId = tables.topicId(topic);
-        return waiting(new Sql("select count(*) from " + tables.log + " where topic_id = ? and log_position = 0", topicId), topicId, 0);
+        return waiting(
+                new Sql("select count(*) from " + tables.log + " where topic_id = ? and log_position = 0", topicId),
+                topicId,
+                0);
     }
 
     private Waiting waiting(Sql count, String topicId, long oldestPosition) {
-        Sql sql = new Sql("select (").add(count).add("), (select committed_at from " + tables.log
-                + " where topic_id = ? and log_position = ? order by topic_id, log_position, committed_at limit 1)", topicId, oldestPosition);
-        return tables.separately(statements -> statements.query(sql, (row, index) -> new Waiting(row.getLong(1), row.getLong(2)))).get(0);
+        Sql sql = new Sql("select (")
+                .add(count)
+                .add(
+                        "), (select committed_at from " + tables.log
+                                + " where topic_id = ? and log_position = ? order by topic_id, log_position, committed_at limit 1)",
+                        topicId,
+                        oldestPosition);
+        return tables.separately(statements ->
+                        statements.query(sql, (row, index) -> new Waiting(row.getLong(1), row.getLong(2))))
+                .get(0);
     }
 }

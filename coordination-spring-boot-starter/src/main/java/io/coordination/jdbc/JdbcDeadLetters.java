@@ -2,8 +2,8 @@ package io.coordination.jdbc;
 
 import io.coordination.ProcessId;
 import io.coordination.causal.MessageId;
-import io.coordination.durable.DeadLetterStore.Filter;
 import io.coordination.durable.DeadLetterStore;
+import io.coordination.durable.DeadLetterStore.Filter;
 import io.coordination.durable.ListenerName;
 import io.coordination.durable.StoredDeadLetter;
 import io.coordination.jdbc.Dialect.Commit;
@@ -17,10 +17,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+
 /** The dead letters of durable topics in a table. */
 final class JdbcDeadLetters implements DeadLetterStore {
 
-    private static final String COLUMNS = "id, topic, listener, node, sender, message_number, payload, attempts, error, failed_at";
+    private static final String COLUMNS =
+            "id, topic, listener, node, sender, message_number, payload, attempts, error, failed_at";
 
     private final DurableTables tables;
 
@@ -29,14 +31,18 @@ final class JdbcDeadLetters implements DeadLetterStore {
 
     JdbcDeadLetters(DurableTables tables) {
         this.tables = tables;
-        this.shown = " from " + tables.deadLetter + " d where scope_id = ? and not exists (select 1 from " + tables.log + " l where l.id = concat('"
-                + DurableTables.REDELIVERY + "', d.id))";
+        this.shown = " from " + tables.deadLetter + " d where scope_id = ? and not exists (select 1 from " + tables.log
+                + " l where l.id = concat('" + DurableTables.REDELIVERY + "', d.id))";
     }
 
     @Override
     public void put(StoredDeadLetter letter) {
         boolean unused = tables.transaction(Commit.DURABLE, statements -> {
-            if (statements.queryNow(new Sql("select 1 from " + tables.deadLetter + " where id = ?", letter.id()), DurableTables::number).isEmpty()) {
+            if (statements
+                    .queryNow(
+                            new Sql("select 1 from " + tables.deadLetter + " where id = ?", letter.id()),
+                            DurableTables::number)
+                    .isEmpty()) {
                 insert(statements, letter);
             }
             return true;
@@ -45,7 +51,8 @@ final class JdbcDeadLetters implements DeadLetterStore {
 
     @Override
     public boolean replaceDelivery(long position, StoredDeadLetter letter) {
-        Sql delete = JdbcDeliveries.delete(tables, tables.id(new ListenerName(letter.topic(), letter.listener()), ""), position);
+        Sql delete = JdbcDeliveries.delete(
+                tables, tables.id(new ListenerName(letter.topic(), letter.listener()), ""), position);
         return ifDeleted(delete, statements -> insert(statements, letter));
     }
 
@@ -61,9 +68,20 @@ final class JdbcDeadLetters implements DeadLetterStore {
     }
 
     private void insert(Statements statements, StoredDeadLetter letter) {
-        statements.execute(new Sql("insert into " + tables.deadLetter + " (scope_id, " + COLUMNS + ") values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-                tables.scope, letter.id(), letter.topic(), letter.listener(), letter.node(), letter.message().sender().toString(), letter.message().number(),
-                JdbcOutbox.encode(letter.payload()), letter.attempts(), storable(statements, letter.error()), ChronoUnit.MICROS.between(Instant.EPOCH, letter.failedAt())));
+        statements.execute(new Sql(
+                "insert into " + tables.deadLetter + " (scope_id, " + COLUMNS
+                        + ") values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                tables.scope,
+                letter.id(),
+                letter.topic(),
+                letter.listener(),
+                letter.node(),
+                letter.message().sender().toString(),
+                letter.message().number(),
+                JdbcOutbox.encode(letter.payload()),
+                letter.attempts(),
+                storable(statements, letter.error()),
+                ChronoUnit.MICROS.between(Instant.EPOCH, letter.failedAt())));
     }
 
     /** A letter must not fail for its text. PostgreSQL refuses a zero, and the table may have a small character set. */
@@ -81,7 +99,10 @@ final class JdbcDeadLetters implements DeadLetterStore {
             sql.add(" and listener = ?", filter.listener().replace('\0', ' '));
         }
         if (filter.message() != null) {
-            sql.add(" and sender = ? and message_number = ?", filter.message().sender().toString(), filter.message().number());
+            sql.add(
+                    " and sender = ? and message_number = ?",
+                    filter.message().sender().toString(),
+                    filter.message().number());
         }
         sql.add(filter.id() != null ? "" : " order by scope_id, failed_at").add(" limit ?", maximum);
         return tables.separately(statements -> statements.query(sql, JdbcDeadLetters::read));
@@ -89,16 +110,22 @@ final class JdbcDeadLetters implements DeadLetterStore {
 
     private static StoredDeadLetter read(ResultSet row, int index) throws SQLException {
         return new StoredDeadLetter(
-                row.getString(1), row.getString(2), row.getString(3), row.getString(4),
+                row.getString(1),
+                row.getString(2),
+                row.getString(3),
+                row.getString(4),
                 new MessageId(ProcessId.parse(row.getString(5)), row.getLong(6)),
-                JdbcOutbox.decode(row.getString(7)), row.getInt(8), row.getString(9), Instant.EPOCH.plus(row.getLong(10), ChronoUnit.MICROS));
+                JdbcOutbox.decode(row.getString(7)),
+                row.getInt(8),
+                row.getString(9),
+                Instant.EPOCH.plus(row.getLong(10), ChronoUnit.MICROS));
     }
 
     @Override
     public Map<ListenerName, Long> counts() {
         Sql sql = new Sql("select topic, listener, count(*)" + shown + " group by topic, listener", tables.scope);
-        List<Map.Entry<ListenerName, Long>> counts = tables.separately(statements ->
-                statements.query(sql, (row, index) -> Map.entry(new ListenerName(row.getString(1), row.getString(2)), row.getLong(3))));
+        List<Map.Entry<ListenerName, Long>> counts = tables.separately(statements -> statements.query(
+                sql, (row, index) -> Map.entry(new ListenerName(row.getString(1), row.getString(2)), row.getLong(3))));
         return counts.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
@@ -106,7 +133,9 @@ final class JdbcDeadLetters implements DeadLetterStore {
     public @Nullable String copyToLog(StoredDeadLetter letter, String node) {
         String key = DurableTables.REDELIVERY + letter.id();
         boolean isNew = tables.transaction(Commit.DURABLE, statements -> {
-            boolean isMissing = statements.queryNow(new Sql("select 1 from " + tables.log + " where id = ?", key), DurableTables::number).isEmpty();
+            boolean isMissing = statements
+                    .queryNow(new Sql("select 1 from " + tables.log + " where id = ?", key), DurableTables::number)
+                    .isEmpty();
             if (isMissing) {
                 addToLog(statements, letter, node);
             }
@@ -117,19 +146,32 @@ final class JdbcDeadLetters implements DeadLetterStore {
 
     @Override
     public @Nullable String moveToLog(StoredDeadLetter letter) {
-        return ifDeleted(deletion(letter.id()), statements -> addToLog(statements, letter, "")) ? DurableTables.REDELIVERY + letter.id() : null;
+        return ifDeleted(deletion(letter.id()), statements -> addToLog(statements, letter, ""))
+                ? DurableTables.REDELIVERY + letter.id()
+                : null;
     }
 
     private void addToLog(Statements statements, StoredDeadLetter letter, String node) {
-        statements.execute(new Sql("insert into " + tables.log + " (" + DurableTables.LOG_COLUMNS + ", listener, node) values (?, ?, 0, ",
-                        DurableTables.REDELIVERY + letter.id(), tables.topicId(letter.topic()))
+        statements.execute(new Sql(
+                        "insert into " + tables.log + " (" + DurableTables.LOG_COLUMNS
+                                + ", listener, node) values (?, ?, 0, ",
+                        DurableTables.REDELIVERY + letter.id(),
+                        tables.topicId(letter.topic()))
                 .add(statements.dialect.statementTime())
-                .add(", ?, ?, ?, ?, ?)", letter.message().sender().toString(), letter.message().number(), JdbcOutbox.encode(letter.payload()), letter.listener(), node));
+                .add(
+                        ", ?, ?, ?, ?, ?)",
+                        letter.message().sender().toString(),
+                        letter.message().number(),
+                        JdbcOutbox.encode(letter.payload()),
+                        letter.listener(),
+                        node));
     }
 
     @Override
     public boolean delete(String id) {
-        return tables.transaction(Commit.DURABLE, statements -> statements.count(deletion(id))).get() == 1;
+        return tables.transaction(Commit.DURABLE, statements -> statements.count(deletion(id)))
+                        .get()
+                == 1;
     }
 
     private Sql deletion(String id) {

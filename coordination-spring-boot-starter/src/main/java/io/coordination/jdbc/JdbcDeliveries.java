@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
+
 /** The deliveries of listeners that run once for the application, in a table. */
 final class JdbcDeliveries implements Deliveries {
 
@@ -33,7 +34,8 @@ final class JdbcDeliveries implements Deliveries {
     /** A crash of the database may lose this transaction, but not after a listener's later commit. */
     @Override
     public <T> T exclusively(ListenerName listener, Function<KeyTransaction, T> steps) {
-        return tables.transaction(Commit.MAY_BE_LOST, statements -> steps.apply(new JdbcKeyTransaction(tables, statements, listener)));
+        return tables.transaction(
+                Commit.MAY_BE_LOST, statements -> steps.apply(new JdbcKeyTransaction(tables, statements, listener)));
     }
 
     /** The delivery is deleted last. So an instance that is paused in its listener keeps no other one waiting. */
@@ -59,8 +61,10 @@ final class JdbcDeliveries implements Deliveries {
 
     private void requireOwnTransaction(ListenerName listener) {
         if (!transaction.isActive()) {
-            throw new IllegalStateException("The listener \"" + listener.name() + "\" cannot run once for the application: the transaction manager"
-                    + " does not begin transactions on the data source of the outbox. Make the manager of that data source the primary one.");
+            throw new IllegalStateException(
+                    "The listener \"" + listener.name()
+                            + "\" cannot run once for the application: the transaction manager"
+                            + " does not begin transactions on the data source of the outbox. Make the manager of that data source the primary one.");
         }
     }
 
@@ -73,21 +77,26 @@ final class JdbcDeliveries implements Deliveries {
             return () -> {};
         }
         String id = UUID.randomUUID().toString().replace("-", "");
-        int unused = transaction.runInside(jdbc -> jdbc.update("insert into " + tables.delivery + " (listener_id, log_position, key_id) values (?, 0, ?)", id, id));
+        int unused = transaction.runInside(jdbc -> jdbc.update(
+                "insert into " + tables.delivery + " (listener_id, log_position, key_id) values (?, 0, ?)", id, id));
         return () -> {
             if (!delete(id, 0)) {
-                throw new IllegalStateException("The message counts as not handled by \"" + listener.name()
-                        + "\": the database has rolled back its transaction after an error that the listener has caught. Let the listener throw such errors.");
+                throw new IllegalStateException(
+                        "The message counts as not handled by \"" + listener.name()
+                                + "\": the database has rolled back its transaction after an error that the listener has caught. Let the listener throw such errors.");
             }
         };
     }
 
     private boolean delete(String listenerId, long position) {
-        return transaction.runInside(jdbc -> Dialect.of(jdbc).updateInCallersTransaction(jdbc, delete(tables, listenerId, position))) == 1;
+        return transaction.runInside(
+                        jdbc -> Dialect.of(jdbc).updateInCallersTransaction(jdbc, delete(tables, listenerId, position)))
+                == 1;
     }
 
     static Sql delete(DurableTables tables, String listenerId, long position) {
-        return new Sql("delete from " + tables.delivery + " where listener_id = ? and log_position = ?", listenerId, position);
+        return new Sql(
+                "delete from " + tables.delivery + " where listener_id = ? and log_position = ?", listenerId, position);
     }
 
     @Override
@@ -95,9 +104,14 @@ final class JdbcDeliveries implements Deliveries {
         String listenerId = tables.id(listener, "");
         List<Long> unused = tables.bulkTransaction(statements -> {
             List<Long> cursor = tables.lock(statements, listenerId);
-            statements.execute(new Sql("delete from " + tables.delivery + " where listener_id = ? and log_position <= ?", listenerId, upTo));
-            statements.execute(new Sql("delete from " + tables.key + " where listener_id = ? and not exists (select 1 from " + tables.delivery
-                    + " d where d.key_id = " + tables.key + ".id)", listenerId));
+            statements.execute(new Sql(
+                    "delete from " + tables.delivery + " where listener_id = ? and log_position <= ?",
+                    listenerId,
+                    upTo));
+            statements.execute(new Sql(
+                    "delete from " + tables.key + " where listener_id = ? and not exists (select 1 from "
+                            + tables.delivery + " d where d.key_id = " + tables.key + ".id)",
+                    listenerId));
             return cursor;
         });
     }

@@ -4,6 +4,7 @@ import io.coordination.durable.DurableStore;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.springframework.transaction.PlatformTransactionManager;
+
 /**
  * The tables of durable topics, beside the table of a {@link JdbcOutbox}. Their names begin with that of the outbox. Short statements
  * use up to three connections of their own, so that a full pool delays neither leases nor heartbeats.

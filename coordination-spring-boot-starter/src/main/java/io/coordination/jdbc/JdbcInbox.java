@@ -143,5 +143,4 @@ public final class JdbcInbox implements Inbox {
                         + " handler throw such errors, or let it prevent them.",
                 refusal);
     }
-
 }

@@ -1,8 +1,8 @@
 package io.coordination.jdbc;
 
+import io.coordination.durable.KeyTransaction;
 import io.coordination.durable.KeyTransaction.KeyRow;
 import io.coordination.durable.KeyTransaction.Stored;
-import io.coordination.durable.KeyTransaction;
 import io.coordination.durable.ListenerName;
 import io.coordination.durable.LogEntry;
 import java.util.Comparator;
@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /** A transaction on the keys of one listener. It locks the row of the listener's cursor, and writes other rows only by their ids. */
 final class JdbcKeyTransaction implements KeyTransaction {
 
@@ -37,12 +38,15 @@ final class JdbcKeyTransaction implements KeyTransaction {
         List<Long> cursor = tables.lock(statements, listenerId);
         List<Long> now = statements.query(new Sql("select ").add(dialect.statementTime()), DurableTables::number);
         List<KeyRow> named = keys.isEmpty() ? List.of() : keyRows(dialect.in("k.id", keys));
-        List<KeyRow> first = keyRows(new Sql("k.listener_id = ? order by k.listener_id, k.due_at limit ?", listenerId, earliest));
+        List<KeyRow> first =
+                keyRows(new Sql("k.listener_id = ? order by k.listener_id, k.due_at limit ?", listenerId, earliest));
         // Where statements go out one by one, the cursor is known by now
         Sql after = cursor.isEmpty()
                 ? new Sql("(select log_position from " + tables.cursor + " where id = ?)", listenerId)
                 : new Sql("?", cursor.get(0));
-        List<LogEntry> page = messages == 0 ? List.of() : statements.query(JdbcTopicLog.read(tables, listener.topic(), after, messages), DurableTables::entry);
+        List<LogEntry> page = messages == 0
+                ? List.of()
+                : statements.query(JdbcTopicLog.read(tables, listener.topic(), after, messages), DurableTables::entry);
         statements.send();
         if (cursor.isEmpty()) {
             throw new IllegalStateException("The listener \"" + listener.name() + "\" is not registered.");
@@ -52,50 +56,85 @@ final class JdbcKeyTransaction implements KeyTransaction {
     }
 
     private List<KeyRow> keyRows(Sql condition) {
-        Sql sql = new Sql("select k.id, k.owner, k.due_at, k.failed_position, k.attempts, (select d.log_position from " + tables.delivery
-                + " d where d.key_id = k.id order by d.key_id, d.log_position limit 1) from " + tables.key + " k where ").add(condition);
-        return statements.query(sql, (row, index) -> new KeyRow(row.getString(1), row.getString(2), row.getLong(3), row.getLong(4), row.getInt(5), row.getLong(6)));
+        Sql sql = new Sql("select k.id, k.owner, k.due_at, k.failed_position, k.attempts, (select d.log_position from "
+                        + tables.delivery + " d where d.key_id = k.id order by d.key_id, d.log_position limit 1) from "
+                        + tables.key + " k where ")
+                .add(condition);
+        return statements.query(
+                sql,
+                (row, index) -> new KeyRow(
+                        row.getString(1),
+                        row.getString(2),
+                        row.getLong(3),
+                        row.getLong(4),
+                        row.getInt(5),
+                        row.getLong(6)));
     }
 
     @Override
     public Stored read(List<String> asked, List<String> claimed, int deliveriesOfEach) {
         List<String> existing = asked.isEmpty()
                 ? List.of()
-                : statements.query(new Sql("select id from " + tables.key + " where ").add(dialect.in("id", asked)), DurableTables::text);
+                : statements.query(
+                        new Sql("select id from " + tables.key + " where ").add(dialect.in("id", asked)),
+                        DurableTables::text);
         List<Map.Entry<String, LogEntry>> messages = claimed.isEmpty()
                 ? List.of()
-                : statements.query(firstOfEach(claimed, deliveriesOfEach), (row, index) -> Map.entry(row.getString(8), DurableTables.entry(row, index)));
+                : statements.query(
+                        firstOfEach(claimed, deliveriesOfEach),
+                        (row, index) -> Map.entry(row.getString(8), DurableTables.entry(row, index)));
         statements.send();
         present.addAll(existing);
-        return new Stored(Set.copyOf(existing), messages.stream()
-                .sorted(Comparator.comparingLong(each -> each.getValue().position()))
-                .collect(Collectors.groupingBy(Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList()))));
+        return new Stored(
+                Set.copyOf(existing),
+                messages.stream()
+                        .sorted(Comparator.comparingLong(each -> each.getValue().position()))
+                        .collect(Collectors.groupingBy(
+                                Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList()))));
     }
 
     private Sql firstOfEach(List<String> keys, int maximum) {
-        Sql deliveries = dialect.forEach(keys, key -> new Sql("select key_id, log_position from " + tables.delivery + " where key_id = ")
-                .add(key)
-                .add(" order by key_id, log_position limit ?", maximum));
+        Sql deliveries = dialect.forEach(
+                keys,
+                key -> new Sql("select key_id, log_position from " + tables.delivery + " where key_id = ")
+                        .add(key)
+                        .add(" order by key_id, log_position limit ?", maximum));
         return new Sql("select " + DurableTables.ENTRY_COLUMNS + ", d.key_id from (")
                 .add(deliveries)
                 .add(") d ")
-                .add(dialect.lookUp(tables.log, "l", new Sql("l.topic_id = ? and l.log_position = d.log_position", tables.topicId(listener.topic()))));
+                .add(dialect.lookUp(
+                        tables.log,
+                        "l",
+                        new Sql(
+                                "l.topic_id = ? and l.log_position = d.log_position",
+                                tables.topicId(listener.topic()))));
     }
 
     @Override
     public void write(long cursor, Map<Long, String> deliveries, List<KeyRow> put, List<String> delete) {
         if (cursor > 0) {
-            statements.execute(new Sql("update " + tables.cursor + " set log_position = ? where id = ?", cursor, listenerId));
+            statements.execute(
+                    new Sql("update " + tables.cursor + " set log_position = ? where id = ?", cursor, listenerId));
         }
-        insert(tables.delivery + " (listener_id, log_position, key_id)",
-                deliveries.entrySet().stream().map(each -> List.<Object>of(listenerId, each.getKey(), each.getValue())).toList());
+        insert(
+                tables.delivery + " (listener_id, log_position, key_id)",
+                deliveries.entrySet().stream()
+                        .map(each -> List.<Object>of(listenerId, each.getKey(), each.getValue()))
+                        .toList());
         // Deleting a missing row would lock a gap on MariaDB and MySQL
-        List<String> replaced = Stream.concat(put.stream().map(KeyRow::key), delete.stream()).filter(present::contains).toList();
+        List<String> replaced = Stream.concat(put.stream().map(KeyRow::key), delete.stream())
+                .filter(present::contains)
+                .toList();
         if (!replaced.isEmpty()) {
             statements.execute(DurableTables.delete(dialect, tables.key, replaced));
         }
-        insert(tables.key + " (id, listener_id, owner, due_at, failed_position, attempts)",
-                put.stream().map(row -> List.<Object>of(row.key(), listenerId, row.owner(), row.dueAt(), row.failedPosition(), (long) row.attempts())).toList());
+        insert(
+                tables.key + " (id, listener_id, owner, due_at, failed_position, attempts)",
+                put.stream()
+                        .map(row -> List.<Object>of(
+                                row.key(), listenerId, row.owner(), row.dueAt(), row.failedPosition(), (long)
+                                        row.attempts()))
+                        .toList());
     }
 
     private void insert(String into, List<List<Object>> rows) {

@@ -1,8 +1,5 @@
 package io.coordination.jdbc;
 
-import java.util.HashMap;
-import java.util.HashSet;
-import org.springframework.jdbc.core.JdbcTemplate;
 import io.coordination.ProcessId;
 import io.coordination.causal.MessageId;
 import io.coordination.causal.Outbox;
@@ -15,6 +12,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +24,7 @@ import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
@@ -86,8 +86,15 @@ public final class JdbcOutbox implements Outbox {
     }
 
     Sql insert(Row row, long writtenAt) {
-        return new Sql("insert into " + table.name() + " (id, application, owner, written_at, topic, payload) values (?, ?, ?, ?, ?, ?)",
-                row.key(), table.application(), row.owner().toString(), writtenAt, row.topic(), encode(row.payload()));
+        return new Sql(
+                "insert into " + table.name()
+                        + " (id, application, owner, written_at, topic, payload) values (?, ?, ?, ?, ?, ?)",
+                row.key(),
+                table.application(),
+                row.owner().toString(),
+                writtenAt,
+                row.topic(),
+                encode(row.payload()));
     }
 
     static String encode(Body payload) {
@@ -114,7 +121,8 @@ public final class JdbcOutbox implements Outbox {
                 if (changed[i] > 0) {
                     claimed.add(messages.get(i).key());
                 } else {
-                    // A driver may report no counts for a batch, and an earlier attempt may have been committed unnoticed
+                    // A driver may report no counts for a batch, and an earlier attempt may have been committed
+                    // unnoticed
                     unsure.put(messages.get(i).key(), ids.get(i));
                 }
             }
@@ -125,9 +133,17 @@ public final class JdbcOutbox implements Outbox {
 
     /** Returns the keys of the rows that have this owner and these ids. */
     private List<String> withIds(JdbcTemplate jdbc, ProcessId owner, Map<String, MessageId> ids) {
-        Sql sql = new Sql("select id, sender, message_number from " + table.name() + " where owner = ? and sender is not null and ", owner.toString())
+        Sql sql = new Sql(
+                        "select id, sender, message_number from " + table.name()
+                                + " where owner = ? and sender is not null and ",
+                        owner.toString())
                 .add(Dialect.of(jdbc).in("id", List.copyOf(ids.keySet())));
-        return jdbc.query(sql.text(), (row, number) -> Map.entry(row.getString(1), new MessageId(ProcessId.parse(row.getString(2)), row.getLong(3))), sql.values())
+        return jdbc
+                .query(
+                        sql.text(),
+                        (row, number) -> Map.entry(
+                                row.getString(1), new MessageId(ProcessId.parse(row.getString(2)), row.getLong(3))),
+                        sql.values())
                 .stream()
                 .filter(ids.entrySet()::contains)
                 .map(Map.Entry::getKey)
@@ -155,7 +171,11 @@ public final class JdbcOutbox implements Outbox {
 
     @Override
     public Map<ProcessId, Long> owners() {
-        Sql sql = new Sql("select owner, min(written_at), count(*) from " + table.name() + " where application = ? and ", table.application()).add(keys.isOwn()).add(" group by owner");
+        Sql sql = new Sql(
+                        "select owner, min(written_at), count(*) from " + table.name() + " where application = ? and ",
+                        table.application())
+                .add(keys.isOwn())
+                .add(" group by owner");
         List<Owner> owners = explained(() -> own.run(jdbc -> jdbc.query(
                 sql.text(),
                 (row, number) -> new Owner(ProcessId.parse(row.getString(1)), row.getLong(2), row.getLong(3)),

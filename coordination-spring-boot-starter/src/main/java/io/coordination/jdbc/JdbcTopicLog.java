@@ -1,20 +1,21 @@
 package io.coordination.jdbc;
 
-import java.util.OptionalLong;
 import io.coordination.ProcessId;
 import io.coordination.causal.MessageId;
+import io.coordination.causal.Outbox;
 import io.coordination.channel.Body;
 import io.coordination.durable.LogEntry;
+import io.coordination.durable.TopicLog;
 import io.coordination.durable.TopicLog.Added;
 import io.coordination.durable.TopicLog.Originals;
-import io.coordination.durable.TopicLog;
 import io.coordination.jdbc.ConnectionPool.Purpose;
 import io.coordination.jdbc.Dialect.Commit;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import io.coordination.causal.Outbox;
+
 /** The log of durable topics in a table. A row has the position 0 until it is sequenced, under the lock on the head of its topic. */
 final class JdbcTopicLog implements TopicLog {
 
@@ -35,7 +36,10 @@ final class JdbcTopicLog implements TopicLog {
         Outbox.Row row = new Outbox.Row(outbox.keys.logged(number), owner, null, topic, payload);
         Function<Statements, Boolean> write = statements -> {
             statements.execute(outbox.insert(row, number));
-            statements.execute(new Sql("insert into " + tables.log + " (" + DurableTables.LOG_COLUMNS + ") values (?, ?, 0, ", row.key(), tables.topicId(topic))
+            statements.execute(new Sql(
+                            "insert into " + tables.log + " (" + DurableTables.LOG_COLUMNS + ") values (?, ?, 0, ",
+                            row.key(),
+                            tables.topicId(topic))
                     .add(statements.dialect.statementTime())
                     .add(", ?, ?, ?)", owner.toString(), number, JdbcOutbox.encode(payload)));
             return true;
@@ -47,7 +51,8 @@ final class JdbcTopicLog implements TopicLog {
                     statements.send();
                     return written;
                 })
-                : outbox.transaction.runOutside(jdbc -> Statements.inTransaction(jdbc, dialect -> List.of("begin"), write)));
+                : outbox.transaction.runOutside(
+                        jdbc -> Statements.inTransaction(jdbc, dialect -> List.of("begin"), write)));
         if (isInside) {
             CommitTime.of(tables, outbox.transaction).add(row.key(), topic, committed);
         } else {
@@ -78,8 +83,11 @@ final class JdbcTopicLog implements TopicLog {
         return tables.transaction(Purpose.RENEWAL, Commit.DURABLE, statements -> {
             List<Long> head = tables.lock(statements, topicId);
             List<String> ids = statements.queryNow(
-                    new Sql("select id from " + tables.log + " where topic_id = ? and log_position = 0"
-                            + " order by topic_id, log_position, committed_at, message_number limit ?", topicId, maximum),
+                    new Sql(
+                            "select id from " + tables.log + " where topic_id = ? and log_position = 0"
+                                    + " order by topic_id, log_position, committed_at, message_number limit ?",
+                            topicId,
+                            maximum),
                     DurableTables::text);
             if (ids.isEmpty() || head.isEmpty()) {
                 return 0;
@@ -89,18 +97,25 @@ final class JdbcTopicLog implements TopicLog {
                     .add(dialect.placeIn("id", ids))
                     .add(" where ")
                     .add(dialect.in("id", ids)));
-            statements.execute(new Sql("update " + tables.cursor + " set log_position = ? where id = ?", head.get(0) + ids.size(), topicId));
+            statements.execute(new Sql(
+                    "update " + tables.cursor + " set log_position = ? where id = ?",
+                    head.get(0) + ids.size(),
+                    topicId));
             return ids.size();
         });
     }
 
     @Override
     public List<LogEntry> read(String topic, long after, int maximum) {
-        return tables.separately(statements -> statements.query(read(tables, topic, new Sql("?", after), maximum), DurableTables::entry));
+        return tables.separately(statements ->
+                statements.query(read(tables, topic, new Sql("?", after), maximum), DurableTables::entry));
     }
 
     static Sql read(DurableTables tables, String topic, Sql after, int maximum) {
-        return new Sql("select " + DurableTables.ENTRY_COLUMNS + " from " + tables.log + " l where l.topic_id = ? and l.log_position > ", tables.topicId(topic))
+        return new Sql(
+                        "select " + DurableTables.ENTRY_COLUMNS + " from " + tables.log
+                                + " l where l.topic_id = ? and l.log_position > ",
+                        tables.topicId(topic))
                 .add(after)
                 .add(" order by l.topic_id, l.log_position limit ?", maximum);
     }
@@ -111,23 +126,34 @@ final class JdbcTopicLog implements TopicLog {
             return Map.of();
         }
         List<Map.Entry<String, Long>> found = tables.separately(statements -> statements.query(
-                new Sql("select id, log_position from " + tables.log + " where ").add(statements.dialect.in("id", keys)),
+                new Sql("select id, log_position from " + tables.log + " where ")
+                        .add(statements.dialect.in("id", keys)),
                 (row, index) -> Map.entry(row.getString(1), row.getLong(2))));
         return found.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     @Override
     public OptionalLong firstSince(String topic, long time) {
-        Sql sql = new Sql("select log_position from " + tables.log + " where topic_id = ? and log_position > 0 and committed_at >= ?"
-                + " order by topic_id, log_position limit 1", tables.topicId(topic), time);
-        return tables.separately(statements -> statements.query(sql, DurableTables::number)).stream().mapToLong(Long::longValue).findFirst();
+        Sql sql = new Sql(
+                "select log_position from " + tables.log
+                        + " where topic_id = ? and log_position > 0 and committed_at >= ?"
+                        + " order by topic_id, log_position limit 1",
+                tables.topicId(topic),
+                time);
+        return tables.separately(statements -> statements.query(sql, DurableTables::number)).stream()
+                .mapToLong(Long::longValue)
+                .findFirst();
     }
 
     /** By id: deleting a range would wait for the uncommitted row beside it on MariaDB and MySQL. */
     @Override
     public int delete(String topic, long upTo, int maximum) {
-        Sql find = new Sql("select id from " + tables.log + " where topic_id = ? and log_position > 0 and log_position <= ?"
-                + " order by topic_id, log_position limit ?", tables.topicId(topic), upTo, maximum);
+        Sql find = new Sql(
+                "select id from " + tables.log + " where topic_id = ? and log_position > 0 and log_position <= ?"
+                        + " order by topic_id, log_position limit ?",
+                tables.topicId(topic),
+                upTo,
+                maximum);
         return tables.transaction(Commit.MAY_BE_LOST, statements -> {
             List<String> ids = statements.queryNow(find, DurableTables::text);
             if (!ids.isEmpty()) {

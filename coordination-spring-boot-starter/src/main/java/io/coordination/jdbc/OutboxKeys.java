@@ -3,6 +3,7 @@ package io.coordination.jdbc;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
+
 /**
  * The keys of rows in the outbox. A key tells the cluster, and whether the message is in the log. Release 0.2 writes a UUID, and can
  * read any key. So the table needs no further column.
@@ -28,7 +29,9 @@ final class OutboxKeys {
 
     /** Keys rise with the time, so that new rows share the pages of an index. */
     String logged(long time) {
-        return ofLogged + HexFormat.of().toHexDigits(time) + HexFormat.of().toHexDigits(UUID.randomUUID().getLeastSignificantBits());
+        return ofLogged
+                + HexFormat.of().toHexDigits(time)
+                + HexFormat.of().toHexDigits(UUID.randomUUID().getLeastSignificantBits());
     }
 
     boolean isLogged(String key) {
@@ -37,7 +40,9 @@ final class OutboxKeys {
 
     /** The condition for rows of this cluster. Rows of release 0.2 belong to every cluster. */
     Sql isOwn() {
-        return hasCluster ? new Sql("(id like ? or id not like '" + "_".repeat(CLUSTER_LENGTH) + ":%')", ofCluster + "%") : new Sql("1 = 1");
+        return hasCluster
+                ? new Sql("(id like ? or id not like '" + "_".repeat(CLUSTER_LENGTH) + ":%')", ofCluster + "%")
+                : new Sql("1 = 1");
     }
 
     Sql isUnlogged() {

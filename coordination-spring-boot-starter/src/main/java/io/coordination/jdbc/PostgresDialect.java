@@ -1,18 +1,18 @@
 package io.coordination.jdbc;
 
-import java.sql.Connection;
-import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import io.coordination.jdbc.Dialect.Commit;
 import io.coordination.lock.Permit;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.PGStatement;
@@ -207,14 +207,17 @@ record PostgresDialect() implements Dialect {
 
     @Override
     public boolean canPipeline(JdbcOperations jdbc) {
-        return HAS_DRIVER && Boolean.TRUE.equals(jdbc.execute((Connection connection) ->
-                connection.isWrapperFor(PGConnection.class) && connection.unwrap(PGConnection.class).getPrepareThreshold() >= 0));
+        return HAS_DRIVER
+                && Boolean.TRUE.equals(
+                        jdbc.execute((Connection connection) -> connection.isWrapperFor(PGConnection.class)
+                                && connection.unwrap(PGConnection.class).getPrepareThreshold() >= 0));
     }
 
     /** A paused process must not keep the lock on a topic or a listener. */
     @Override
     public List<String> settings(Commit commit) {
-        return List.of("select " + LOCK_TIMEOUT + USE_INDEX + ", set_config('jit', 'off', true), set_config('idle_in_transaction_session_timeout', '5s', true)"
+        return List.of("select " + LOCK_TIMEOUT + USE_INDEX
+                + ", set_config('jit', 'off', true), set_config('idle_in_transaction_session_timeout', '5s', true)"
                 + (commit == Commit.DURABLE ? "" : ASYNCHRONOUS_COMMIT));
     }
 
@@ -230,22 +233,27 @@ record PostgresDialect() implements Dialect {
 
     @Override
     public Sql placeIn(String column, List<String> texts) {
-        return new Sql("array_position(cast(? as text[]), cast(" + column + " as text))", (Object) texts.toArray(String[]::new));
+        return new Sql("array_position(cast(? as text[]), cast(" + column + " as text))", (Object)
+                texts.toArray(String[]::new));
     }
 
     @Override
     public Sql rows(List<List<Object>> rows) {
         List<Integer> columns = IntStream.range(0, rows.get(0).size()).boxed().toList();
         return new Sql("select * from unnest(")
-                .addEach(columns, ", ", column -> new Sql(
-                        rows.get(0).get(column) instanceof Long ? "cast(? as bigint[])" : "cast(? as text[])",
-                        (Object) texts(rows, row -> row.get(column).toString())))
+                .addEach(
+                        columns,
+                        ", ",
+                        column -> new Sql(
+                                rows.get(0).get(column) instanceof Long ? "cast(? as bigint[])" : "cast(? as text[])",
+                                (Object) texts(rows, row -> row.get(column).toString())))
                 .add(")");
     }
 
     @Override
     public Sql forEach(List<String> texts, UnaryOperator<Sql> query) {
-        return new Sql("select found.* from unnest(cast(? as text[])) as asked(value) cross join lateral (", (Object) texts.toArray(String[]::new))
+        return new Sql("select found.* from unnest(cast(? as text[])) as asked(value) cross join lateral (", (Object)
+                        texts.toArray(String[]::new))
                 .add(query.apply(new Sql("asked.value")))
                 .add(") as found");
     }
@@ -253,7 +261,9 @@ record PostgresDialect() implements Dialect {
     /** The limit keeps the planner from reading the whole table for a hash join. */
     @Override
     public Sql lookUp(String table, String alias, Sql condition) {
-        return new Sql("cross join lateral (select * from " + table + " " + alias + " where ").add(condition).add(" limit 1) " + alias);
+        return new Sql("cross join lateral (select * from " + table + " " + alias + " where ")
+                .add(condition)
+                .add(" limit 1) " + alias);
     }
 
     @Override
@@ -263,7 +273,8 @@ record PostgresDialect() implements Dialect {
 
     @Override
     public int updateInCallersTransaction(JdbcOperations jdbc, Sql sql) {
-        return query(jdbc, new Sql("").add(sql).add(" returning 1"), (row, index) -> index).size();
+        return query(jdbc, new Sql("").add(sql).add(" returning 1"), (row, index) -> index)
+                .size();
     }
 
     /** A statement that fails would end the transaction. */

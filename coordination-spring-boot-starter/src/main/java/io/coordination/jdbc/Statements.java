@@ -15,6 +15,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.ResultSetExtractor;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.RowMapperResultSetExtractor;
+
 /**
  * Statements on one connection, in their order. Where the database allows it they wait for {@link #send}, and share a round trip. So a
  * result is complete only after that call.
@@ -73,7 +74,8 @@ final class Statements {
 
     <T> List<T> query(Sql sql, RowMapper<T> mapper) {
         List<T> result = new ArrayList<>();
-        add(new Pending(sql, rows -> result.addAll(new RowMapperResultSetExtractor<>(mapper).extractData(rows)), count -> {}));
+        add(new Pending(
+                sql, rows -> result.addAll(new RowMapperResultSetExtractor<>(mapper).extractData(rows)), count -> {}));
         return result;
     }
 

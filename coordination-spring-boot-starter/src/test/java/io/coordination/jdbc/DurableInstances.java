@@ -1,5 +1,8 @@
 package io.coordination.jdbc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.coordination.ProcessId;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.DeadLetter;
@@ -22,6 +25,7 @@ import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.runtime.Workers;
 import io.coordination.spring.message.PlainPayloadCodec;
+import io.coordination.time.Scheduler;
 import io.coordination.time.Scheduler.Scheduled;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,9 +46,6 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import io.coordination.time.Scheduler;
 
 /** Instances of one application with the durable topic "sales", on a real database and without links. They end with each test. */
 final class DurableInstances implements AfterEachCallback {
@@ -69,7 +70,11 @@ final class DurableInstances implements AfterEachCallback {
     private final DistributedLockManager locks = DistributedLockManager.inThisJvm();
     private final List<Instance> instances = new ArrayList<>();
 
-    record Instance(CrossInstanceSynchronizer messages, DurableListeners listeners, KeptDeadLetters kept, JdbcDurableStore tables)
+    record Instance(
+            CrossInstanceSynchronizer messages,
+            DurableListeners listeners,
+            KeptDeadLetters kept,
+            JdbcDurableStore tables)
             implements AutoCloseable {
 
         CompletableFuture<MessageId> publish(String payload) {
@@ -78,7 +83,8 @@ final class DurableInstances implements AfterEachCallback {
 
         /** The backlog of each listener. */
         Map<String, Long> backlogs() {
-            return listeners.backlogs().stream().collect(Collectors.toMap(ListenerBacklog::listener, ListenerBacklog::messages));
+            return listeners.backlogs().stream()
+                    .collect(Collectors.toMap(ListenerBacklog::listener, ListenerBacklog::messages));
         }
 
         @Override
@@ -93,7 +99,8 @@ final class DurableInstances implements AfterEachCallback {
         jdbc = new JdbcTemplate(data);
         if (PREPARED.add(database)) {
             Stream.of(OutboxTable.SCRIPT, JdbcDurableStore.SCRIPT)
-                    .forEach(script -> RealDatabase.run(data, script, sql -> sql.replace(OutboxTable.DEFAULT_NAME, table.name())));
+                    .forEach(script ->
+                            RealDatabase.run(data, script, sql -> sql.replace(OutboxTable.DEFAULT_NAME, table.name())));
             jdbc.execute("create table logged_shipment (application varchar(40), name varchar(40))");
         }
     }
@@ -103,8 +110,18 @@ final class DurableInstances implements AfterEachCallback {
         JdbcOutbox outbox = new JdbcOutbox(data, table, cluster);
         JdbcDurableStore tables = new JdbcDurableStore(outbox, cluster, () -> new JdbcTransactionManager(data));
         PayloadCodec codec = new PlainPayloadCodec();
-        DurableContext context = new DurableContext(self, codec, tables.store(), tables::exists, new Observers<>(List.of()), deadLetters::add,
-                Workers.onDemand("listeners"), time, quick(), patience, retention);
+        DurableContext context = new DurableContext(
+                self,
+                codec,
+                tables.store(),
+                tables::exists,
+                new Observers<>(List.of()),
+                deadLetters::add,
+                Workers.onDemand("listeners"),
+                time,
+                quick(),
+                patience,
+                retention);
         DurableTopics topics = new DurableTopics(Set.of(TOPIC), outbox, context, null);
         KeptDeadLetters kept = new KeptDeadLetters(10);
         CrossInstanceSynchronizer messages = topics.around(
@@ -128,8 +145,11 @@ final class DurableInstances implements AfterEachCallback {
             @Override
             public Scheduled at(long nanos, Runnable task) {
                 long now = time.nanos();
-                boolean isLook = StackWalker.getInstance().walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("look")));
-                return timer.at(isLook ? Math.min(nanos, now + Duration.ofMillis(40).toNanos()) : nanos, task);
+                boolean isLook = StackWalker.getInstance()
+                        .walk(frames ->
+                                frames.anyMatch(frame -> frame.getMethodName().equals("look")));
+                return timer.at(
+                        isLook ? Math.min(nanos, now + Duration.ofMillis(40).toNanos()) : nanos, task);
             }
 
             @Override
@@ -154,7 +174,8 @@ final class DurableInstances implements AfterEachCallback {
                 handler.handle(message);
             }
         };
-        return onEach(name, keyed).withOptions(OncePerApplication.DEFAULTS.withBackoff(Duration.ofMillis(10), Duration.ofMillis(50)));
+        return onEach(name, keyed)
+                .withOptions(OncePerApplication.DEFAULTS.withBackoff(Duration.ofMillis(10), Duration.ofMillis(50)));
     }
 
     static <T> Subscriber<T> withAttempts(int attempts, Subscriber<T> subscriber) {
@@ -168,7 +189,9 @@ final class DurableInstances implements AfterEachCallback {
 
     /** Such as "k1 7": the key and the number. */
     static List<String> orders(int count, int keys) {
-        return IntStream.range(0, count).mapToObj(number -> "k" + number % keys + " " + number).toList();
+        return IntStream.range(0, count)
+                .mapToObj(number -> "k" + number % keys + " " + number)
+                .toList();
     }
 
     static Map<String, List<String>> byKey(List<String> orders) {
@@ -187,12 +210,22 @@ final class DurableInstances implements AfterEachCallback {
     void awaitEmptyTables() {
         DurableTables tables = new DurableTables(table, cluster, data, data);
         String cursors = " in (select id from " + tables.cursor + " where scope_id = '" + tables.scope + "')";
-        Stream.of(table.name() + " where application = '" + application + "'", tables.log + " where topic_id" + cursors, tables.delivery + " where listener_id" + cursors, tables.key + " where listener_id" + cursors)
-                .forEach(rows -> eventually(() -> assertThat(jdbc.queryForObject("select count(*) from " + rows, Long.class)).as(rows).isZero()));
+        Stream.of(
+                        table.name() + " where application = '" + application + "'",
+                        tables.log + " where topic_id" + cursors,
+                        tables.delivery + " where listener_id" + cursors,
+                        tables.key + " where listener_id" + cursors)
+                .forEach(rows ->
+                        eventually(() -> assertThat(jdbc.queryForObject("select count(*) from " + rows, Long.class))
+                                .as(rows)
+                                .isZero()));
     }
 
     static void eventually(ThrowingRunnable assertion) {
-        await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(20)).atMost(Duration.ofSeconds(30)).untilAsserted(assertion);
+        await().pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(20))
+                .atMost(Duration.ofSeconds(30))
+                .untilAsserted(assertion);
     }
 
     @Override

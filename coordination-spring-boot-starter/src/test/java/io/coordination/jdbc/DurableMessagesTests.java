@@ -1,10 +1,5 @@
 package io.coordination.jdbc;
 
-import io.coordination.causal.Outbox;
-import io.coordination.time.Scheduler.Scheduled;
-import java.sql.Connection;
-import java.sql.SQLException;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,6 +8,7 @@ import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.Guarantee;
 import io.coordination.causal.MessageId;
 import io.coordination.causal.MessageRefusedException;
+import io.coordination.causal.Outbox;
 import io.coordination.causal.Outbox.Row;
 import io.coordination.causal.PublishOptions;
 import io.coordination.causal.Publishing;
@@ -30,7 +26,10 @@ import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.spring.message.PlainPayloadCodec;
 import io.coordination.time.Scheduler;
+import io.coordination.time.Scheduler.Scheduled;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +52,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -255,14 +255,19 @@ class DurableMessagesTests {
         try (Connection connection = data.getConnection()) {
             url = connection.getMetaData().getURL();
         }
-        DataSource inBulk = url.startsWith("jdbc:mariadb") ? new DriverManagerDataSource(url + (url.contains("?") ? "&" : "?") + "useBulkStmts=true", "root", "") : data;
+        DataSource inBulk = url.startsWith("jdbc:mariadb")
+                ? new DriverManagerDataSource(url + (url.contains("?") ? "&" : "?") + "useBulkStmts=true", "root", "")
+                : data;
         Outbox shared = new JdbcOutbox(inBulk, new OutboxTable(OutboxTable.DEFAULT_NAME, application));
         ProcessId slow = new ProcessId("slow", 1);
         ProcessId other = new ProcessId("other", 1);
-        List<Row> rows = List.of(shared.add(slow, TOPIC, Body.of(new byte[1])), shared.add(slow, TOPIC, Body.of(new byte[1])));
+        List<Row> rows =
+                List.of(shared.add(slow, TOPIC, Body.of(new byte[1])), shared.add(slow, TOPIC, Body.of(new byte[1])));
 
-        assertThat(shared.claim(rows, other, List.of(new MessageId(other, 1), new MessageId(other, 2)))).hasSize(2);
-        assertThat(shared.claim(rows, slow, List.of(new MessageId(slow, 1), new MessageId(slow, 2)))).isEmpty();
+        assertThat(shared.claim(rows, other, List.of(new MessageId(other, 1), new MessageId(other, 2))))
+                .hasSize(2);
+        assertThat(shared.claim(rows, slow, List.of(new MessageId(slow, 1), new MessageId(slow, 2))))
+                .isEmpty();
         shared.remove(rows.stream().map(Row::key).toList());
     }
 

@@ -1,17 +1,28 @@
 package io.coordination.jdbc;
 
+import static io.coordination.jdbc.DurableInstances.TOPIC;
+import static io.coordination.jdbc.DurableInstances.eventually;
+import static io.coordination.jdbc.DurableInstances.onEach;
+import static io.coordination.jdbc.DurableInstances.once;
+import static io.coordination.jdbc.DurableInstances.orders;
+import static io.coordination.jdbc.DurableInstances.withAttempts;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
 import io.coordination.ProcessId;
 import io.coordination.causal.ClockOrder;
 import io.coordination.causal.Guarantee;
 import io.coordination.causal.KeptDeadLetters;
 import io.coordination.causal.MessageId;
 import io.coordination.causal.MessagesStatus.SubscriberProgress;
+import io.coordination.causal.Outbox;
 import io.coordination.causal.PublishOptions;
 import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.SubscriberOptions;
 import io.coordination.channel.Body;
 import io.coordination.durable.TopicLog;
+import io.coordination.jdbc.DurableInstances.Instance;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -25,16 +36,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
-import static io.coordination.jdbc.DurableInstances.TOPIC;
-import static io.coordination.jdbc.DurableInstances.eventually;
-import static io.coordination.jdbc.DurableInstances.once;
-import static io.coordination.jdbc.DurableInstances.onEach;
-import static io.coordination.jdbc.DurableInstances.orders;
-import static io.coordination.jdbc.DurableInstances.withAttempts;
-import io.coordination.jdbc.DurableInstances.Instance;
-import io.coordination.causal.Outbox;
 
 /** Durable messages stay until each registered listener has handled them, on each database. */
 @Timeout(120)
@@ -63,14 +64,19 @@ class DurableTopicsTests {
         List<String> orders = orders(200, 1);
 
         shop.sell(instance, orders.subList(0, 199));
-        MessageId last = instance.messages().publish(TOPIC, orders.get(199), PublishOptions.defaults().withGuarantee(Guarantee.HANDLED)).toCompletableFuture().join();
+        MessageId last = instance.messages()
+                .publish(TOPIC, orders.get(199), PublishOptions.defaults().withGuarantee(Guarantee.HANDLED))
+                .toCompletableFuture()
+                .join();
 
         assertThat(mailed).isEqualTo(orders);
         assertThat(elsewhere).extracting(ReceivedMessage::payload).isEqualTo(orders);
         assertThat(elsewhere.get(199).id()).isEqualTo(last);
         assertThat(last.sender()).isEqualTo(instance.messages().status().process());
         assertThat(elsewhere.get(0).order(elsewhere.get(199))).isEqualTo(ClockOrder.BEFORE);
-        assertThat(instance.messages().status().subscribers()).extracting(SubscriberProgress::name).containsExactly("mails");
+        assertThat(instance.messages().status().subscribers())
+                .extracting(SubscriberProgress::name)
+                .containsExactly("mails");
         shop.awaitEmptyTables();
     }
 
@@ -78,14 +84,19 @@ class DurableTopicsTests {
     void aBacklogWaitsForAListenerThatNoInstanceRunsUntilItIsRetired() {
         Instance worker = shop.start("worker", mails(), once("shipping", message -> {}));
         Instance web = shop.start("web", onEach("prices", message -> {}));
-        assertThatIllegalStateException().isThrownBy(() -> web.listeners().retire(TOPIC, "mails")).withMessageContaining("[worker]");
+        assertThatIllegalStateException()
+                .isThrownBy(() -> web.listeners().retire(TOPIC, "mails"))
+                .withMessageContaining("[worker]");
         worker.close();
 
         shop.sell(web, orders(3, 1));
 
         eventually(() -> assertThat(web.backlogs()).isEqualTo(Map.of("mails", 3L, "shipping", 3L, "prices", 0L)));
         assertThat(web.listeners().backlogs().get(0).oldest()).isPositive();
-        assertThat(List.of(web.listeners().retire(TOPIC, "shipping"), web.listeners().retire(TOPIC, "shipping"))).containsExactly(true, false);
+        assertThat(List.of(
+                        web.listeners().retire(TOPIC, "shipping"),
+                        web.listeners().retire(TOPIC, "shipping")))
+                .containsExactly(true, false);
         shop.start("another worker", mails());
         shop.awaitEmptyTables();
         assertThat(mailed).isEqualTo(orders(3, 1));
@@ -111,8 +122,9 @@ class DurableTopicsTests {
 
     @Test
     void aNodeWithAnInboxGetsWhatOthersHaveHandledWhileItRestartedAndNothingTwice() {
-        Subscriber<String> counting = mails().withOptions(
-                SubscriberOptions.defaults().withInbox(new JdbcInbox(shop.data, new JdbcTransactionManager(shop.data), "a of " + shop.application)));
+        Subscriber<String> counting = mails().withOptions(SubscriberOptions.defaults()
+                .withInbox(
+                        new JdbcInbox(shop.data, new JdbcTransactionManager(shop.data), "a of " + shop.application)));
         Instance other = shop.start("b", onEach("mails", message -> {}));
         Instance before = shop.start("a", counting);
         other.publish("first");
@@ -140,7 +152,9 @@ class DurableTopicsTests {
         failing.close();
 
         KeptDeadLetters kept = shop.start("new", mails()).kept();
-        assertThat(kept.letters()).singleElement().satisfies(letter -> assertThat(letter.cause()).hasMessageContaining("The mail server"));
+        assertThat(kept.letters())
+                .singleElement()
+                .satisfies(letter -> assertThat(letter.cause()).hasMessageContaining("The mail server"));
         kept.giveAgain(kept.letters().get(0)).toCompletableFuture().join();
 
         shop.awaitEmptyTables();
@@ -166,7 +180,8 @@ class DurableTopicsTests {
 
         eventually(() -> assertThat(mailed).containsExactlyInAnyOrder("left in the outbox", "in the log"));
         assertThat(ofStaging).containsExactly("of staging");
-        assertThat(new JdbcOutbox(shop.data, shop.table, "staging").owners()).doesNotContainKey(new ProcessId("ended", 1));
+        assertThat(new JdbcOutbox(shop.data, shop.table, "staging").owners())
+                .doesNotContainKey(new ProcessId("ended", 1));
     }
 
     @Test
@@ -175,8 +190,12 @@ class DurableTopicsTests {
         ProcessId owner = new ProcessId("ended", 1);
         ProcessId sender = new ProcessId("ended", 1L << 62 | 1);
         List<String> orders = orders(100, 1);
-        List<Outbox.Row> rows = orders.stream().map(order -> released.add(owner, TOPIC, text(order))).toList();
-        List<MessageId> ids = IntStream.rangeClosed(1, 10).mapToObj(number -> new MessageId(sender, number)).toList();
+        List<Outbox.Row> rows = orders.stream()
+                .map(order -> released.add(owner, TOPIC, text(order)))
+                .toList();
+        List<MessageId> ids = IntStream.rangeClosed(1, 10)
+                .mapToObj(number -> new MessageId(sender, number))
+                .toList();
         assertThat(released.claim(rows.subList(0, 10), owner, ids)).hasSize(10);
         Instance first = shop.start("first", mails(), once("shipping", message -> shop.ship(message.payload())));
 
@@ -197,12 +216,14 @@ class DurableTopicsTests {
         ProcessId taker = new ProcessId("old", 1);
         MessageId id = new MessageId(new ProcessId("old", 1L << 62 | 1), 1);
         released.add(owner, TOPIC, text("order"));
-        try (JdbcDurableStore tables = new JdbcDurableStore(new JdbcOutbox(shop.data, shop.table, shop.cluster), shop.cluster, () -> null)) {
+        try (JdbcDurableStore tables =
+                new JdbcDurableStore(new JdbcOutbox(shop.data, shop.table, shop.cluster), shop.cluster, () -> null)) {
             TopicLog log = tables.store().log();
             log.adopt(owner, TopicLog.Originals.KEEP);
             log.adopt(owner, TopicLog.Originals.KEEP);
             // An instance of the last release takes it over, and broadcasts it
-            assertThat(released.claim(released.first(owner, 9), taker, List.of(id))).hasSize(1);
+            assertThat(released.claim(released.first(owner, 9), taker, List.of(id)))
+                    .hasSize(1);
             log.accept(TOPIC, taker, id, text("order"));
 
             assertThat(log.sequence(TOPIC, 9)).isOne();

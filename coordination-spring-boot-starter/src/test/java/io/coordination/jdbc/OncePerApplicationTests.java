@@ -1,9 +1,19 @@
 package io.coordination.jdbc;
 
+import static io.coordination.jdbc.DurableInstances.byKey;
+import static io.coordination.jdbc.DurableInstances.eventually;
+import static io.coordination.jdbc.DurableInstances.onEach;
+import static io.coordination.jdbc.DurableInstances.once;
+import static io.coordination.jdbc.DurableInstances.orders;
+import static io.coordination.jdbc.DurableInstances.withAttempts;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+
 import io.coordination.causal.Subscriber;
 import io.coordination.durable.DurableListeners;
 import io.coordination.durable.ListenerBacklog;
 import io.coordination.durable.StoredDeadLetter;
+import io.coordination.jdbc.DurableInstances.Instance;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,15 +31,6 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatException;
-import static io.coordination.jdbc.DurableInstances.byKey;
-import static io.coordination.jdbc.DurableInstances.eventually;
-import static io.coordination.jdbc.DurableInstances.once;
-import static io.coordination.jdbc.DurableInstances.onEach;
-import static io.coordination.jdbc.DurableInstances.orders;
-import static io.coordination.jdbc.DurableInstances.withAttempts;
-import io.coordination.jdbc.DurableInstances.Instance;
 
 /** Listeners that run once for the application, on each database. */
 @Timeout(120)
@@ -67,7 +68,8 @@ class OncePerApplicationTests {
                 shop.ship(message.payload());
                 handled.add(message.payload());
             });
-            instances.add(shop.start(node, shipping.withOptions(shipping.options().withConcurrency(2))));
+            instances.add(
+                    shop.start(node, shipping.withOptions(shipping.options().withConcurrency(2))));
         }
         List<String> orders = orders(300, 20);
 
@@ -108,22 +110,24 @@ class OncePerApplicationTests {
             instance.publish("k undone");
             status.rollbackToSavepoint(savepoint);
         });
-        Place.transaction(shop.data).executeWithoutResult(status -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-            @Override
-            public void beforeCommit(boolean readOnly) {
-                instance.publish("k before the commit");
-            }
+        Place.transaction(shop.data)
+                .executeWithoutResult(status ->
+                        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                            @Override
+                            public void beforeCommit(boolean readOnly) {
+                                instance.publish("k before the commit");
+                            }
 
-            @Override
-            public void beforeCompletion() {
-                instance.publish("k before the completion");
-            }
+                            @Override
+                            public void beforeCompletion() {
+                                instance.publish("k before the completion");
+                            }
 
-            @Override
-            public void afterCommit() {
-                instance.publish("k after the commit");
-            }
-        }));
+                            @Override
+                            public void afterCommit() {
+                                instance.publish("k after the commit");
+                            }
+                        }));
 
         shop.awaitEmptyTables();
         assertThat(handled).containsExactly("k before the commit", "k before the completion", "k after the commit");
@@ -208,8 +212,11 @@ class OncePerApplicationTests {
         failing.close();
 
         DurableListeners web = shop.start("web").listeners();
-        Map<Integer, List<StoredDeadLetter>> byAttempts = web.deadLetters("shipping", 10).stream().collect(Collectors.groupingBy(StoredDeadLetter::attempts));
-        assertThat(byAttempts.get(0)).singleElement().satisfies(letter -> assertThat(letter.error()).contains("StringIndexOutOfBounds"));
+        Map<Integer, List<StoredDeadLetter>> byAttempts =
+                web.deadLetters("shipping", 10).stream().collect(Collectors.groupingBy(StoredDeadLetter::attempts));
+        assertThat(byAttempts.get(0))
+                .singleElement()
+                .satisfies(letter -> assertThat(letter.error()).contains("StringIndexOutOfBounds"));
         assertThat(byAttempts.get(2)).extracting(StoredDeadLetter::node).containsExactly("old", "old");
         assertThat(web.backlogs()).extracting(ListenerBacklog::deadLetters).containsExactly(3L);
         String first = byAttempts.get(2).get(0).id();

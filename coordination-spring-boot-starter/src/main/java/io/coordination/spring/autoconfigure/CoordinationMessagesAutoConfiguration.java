@@ -1,7 +1,5 @@
 package io.coordination.spring.autoconfigure;
 
-import io.coordination.durable.DurableTopics;
-import org.springframework.beans.factory.ListableBeanFactory;
 import io.coordination.Transactions;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.DeadLetters;
@@ -13,6 +11,7 @@ import io.coordination.causal.Publishing;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.SynchronizerBuilder;
 import io.coordination.channel.Channel;
+import io.coordination.durable.DurableTopics;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.spring.actuate.MessageHistory;
 import io.coordination.spring.actuate.MessagesView;
@@ -20,6 +19,7 @@ import io.coordination.spring.autoconfigure.CoordinationProperties.Store;
 import io.coordination.spring.message.JsonPayloadCodec;
 import io.coordination.spring.message.PlainPayloadCodec;
 import java.util.Map;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -115,7 +115,8 @@ public final class CoordinationMessagesAutoConfiguration {
             ObjectProvider<Subscriber<?>> subscribers,
             CoordinationProperties properties,
             ListableBeanFactory beans) {
-        return new MessageSubscribers(synchronizers, subscribers, properties.messages(), new OnceRequirements(properties.messages(), beans));
+        return new MessageSubscribers(
+                synchronizers, subscribers, properties.messages(), new OnceRequirements(properties.messages(), beans));
     }
 
     @Bean

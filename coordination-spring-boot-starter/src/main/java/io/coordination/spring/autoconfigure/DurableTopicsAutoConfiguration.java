@@ -35,7 +35,12 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** The log of durable topics, beside the outbox in the application's database. */
 @AutoConfiguration(after = JdbcOutboxAutoConfiguration.class)
-@ConditionalOnClass({DataSource.class, JdbcTemplate.class, PlatformTransactionManager.class, DataSourceScriptDatabaseInitializer.class})
+@ConditionalOnClass({
+    DataSource.class,
+    JdbcTemplate.class,
+    PlatformTransactionManager.class,
+    DataSourceScriptDatabaseInitializer.class
+})
 @Conditional(JdbcOutboxAutoConfiguration.OnDurableTopic.class)
 @ConditionalOnSingleCandidate(JdbcOutbox.class)
 @EnableConfigurationProperties(CoordinationProperties.class)
@@ -46,7 +51,8 @@ public final class DurableTopicsAutoConfiguration {
 
     @Bean(destroyMethod = "close")
     @DependsOnDatabaseInitialization
-    JdbcDurableStore coordinationDurableStore(JdbcOutbox outbox, OwnProcess own, ObjectProvider<PlatformTransactionManager> transactions) {
+    JdbcDurableStore coordinationDurableStore(
+            JdbcOutbox outbox, OwnProcess own, ObjectProvider<PlatformTransactionManager> transactions) {
         return new JdbcDurableStore(outbox, own.cluster(), SingletonSupplier.of(transactions::getObject)::obtain);
     }
 
@@ -71,7 +77,8 @@ public final class DurableTopicsAutoConfiguration {
                 () -> hasTables(tables, creation),
                 new Observers<>(observers.orderedStream().toList()),
                 CoordinationMessagesAutoConfiguration.lookedUpLate(deadLetters),
-                CommonConfiguration.virtualThreads("coordination-messages-", environment).orElseGet(() -> Workers.onDemand("coordination-messages")),
+                CommonConfiguration.virtualThreads("coordination-messages-", environment)
+                        .orElseGet(() -> Workers.onDemand("coordination-messages")),
                 own.time(),
                 own.scheduler(),
                 messages.patience(),
@@ -87,7 +94,8 @@ public final class DurableTopicsAutoConfiguration {
 
     private static boolean hasTables(JdbcDurableStore tables, @Nullable TableInitializer creation) {
         if (creation != null && creation.isWaiting()) {
-            throw new CannotGetJdbcConnectionException("The tables of durable topics are created as soon as the database answers.");
+            throw new CannotGetJdbcConnectionException(
+                    "The tables of durable topics are created as soon as the database answers.");
         }
         boolean exists = tables.exists();
         if (!exists) {

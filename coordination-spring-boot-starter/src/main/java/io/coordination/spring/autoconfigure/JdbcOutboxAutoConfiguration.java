@@ -55,9 +55,12 @@ public final class JdbcOutboxAutoConfiguration {
     @Bean
     @DependsOnDatabaseInitialization
     JdbcOutbox coordinationOutbox(
-            @Qualifier("coordinationOutboxTableInitializer") TableInitializer table, DataSources databases, OwnProcess own) {
+            @Qualifier("coordinationOutboxTableInitializer") TableInitializer table,
+            DataSources databases,
+            OwnProcess own) {
         String name = databases.jdbc.outboxTable();
-        JdbcOutbox outbox = new JdbcOutbox(table.dataSource(), new OutboxTable(name, databases.application), own.cluster());
+        JdbcOutbox outbox =
+                new JdbcOutbox(table.dataSource(), new OutboxTable(name, databases.application), own.cluster());
         try {
             Map<?, ?> unused = outbox.owners();
         } catch (IllegalStateException missing) {

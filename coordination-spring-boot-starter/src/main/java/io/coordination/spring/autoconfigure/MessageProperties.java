@@ -1,12 +1,12 @@
 package io.coordination.spring.autoconfigure;
 
-import java.util.Set;
 import io.coordination.causal.MessageSettings;
 import io.coordination.causal.Publishing;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.SubscriberOptions;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationPropertiesSource;
@@ -38,7 +38,8 @@ public record MessageProperties(
     }
 
     /** With the usual retention. */
-    public MessageProperties(int window, DataSize unhandledBytes, DataSize bufferedBytes, Duration patience, Map<String, Topic> topics) {
+    public MessageProperties(
+            int window, DataSize unhandledBytes, DataSize bufferedBytes, Duration patience, Map<String, Topic> topics) {
         this(window, unhandledBytes, bufferedBytes, patience, topics, Duration.ofDays(7));
     }
 
@@ -99,7 +100,10 @@ public record MessageProperties(
     }
 
     Set<String> durableTopics() {
-        return topics.entrySet().stream().filter(topic -> topic.getValue().publish() == Publishing.DURABLE).map(Map.Entry::getKey).collect(Collectors.toSet());
+        return topics.entrySet().stream()
+                .filter(topic -> topic.getValue().publish() == Publishing.DURABLE)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     /** The subscriber as the operator wants it. */

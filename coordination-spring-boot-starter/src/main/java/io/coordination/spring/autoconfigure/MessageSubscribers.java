@@ -1,11 +1,11 @@
 package io.coordination.spring.autoconfigure;
 
-import io.coordination.durable.OncePerApplication;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.MessageObserver;
 import io.coordination.causal.PayloadCodec;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.SynchronizerBuilder;
+import io.coordination.durable.OncePerApplication;
 import io.coordination.spring.method.SubscriberRegistry;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -101,7 +101,8 @@ final class MessageSubscribers implements SubscriberRegistry {
     }
 
     private void addBean(Subscriber<?> subscriber) {
-        String objection = subscriber.handler() instanceof OncePerApplication ? once.objection(subscriber.topic()) : null;
+        String objection =
+                subscriber.handler() instanceof OncePerApplication ? once.objection(subscriber.topic()) : null;
         if (objection != null) {
             throw new IllegalStateException("The subscriber \"" + subscriber.name() + "\" cannot start: " + objection);
         }

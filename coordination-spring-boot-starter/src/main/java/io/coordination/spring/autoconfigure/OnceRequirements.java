@@ -5,6 +5,7 @@ import io.coordination.jdbc.JdbcDurableStore;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.transaction.PlatformTransactionManager;
+
 /** Checks at the start that a listener can run once for the application. */
 record OnceRequirements(MessageProperties properties, ListableBeanFactory beans) {
 
@@ -12,7 +13,8 @@ record OnceRequirements(MessageProperties properties, ListableBeanFactory beans)
     @Nullable
     String objection(String topic) {
         if (!properties.durableTopics().contains(topic)) {
-            return "oncePerApplication needs a durable topic. Set coordination.messages.topics[" + topic + "].publish=durable on all instances.";
+            return "oncePerApplication needs a durable topic. Set coordination.messages.topics[" + topic
+                    + "].publish=durable on all instances.";
         }
         DurableTopics topics = beans.getBeanProvider(DurableTopics.class).getIfAvailable();
         if (topics == null) {

@@ -1,8 +1,8 @@
 package io.coordination.spring.autoconfigure;
 
-import io.coordination.jdbc.JdbcDurableStore;
 import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.InboxTable;
+import io.coordination.jdbc.JdbcDurableStore;
 import io.coordination.jdbc.JdbcLeaseStore;
 import io.coordination.jdbc.LockTable;
 import io.coordination.jdbc.MailboxTable;
@@ -139,9 +139,9 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
             isWaiting = true;
             log.info("The database does not answer. The table {} is created as soon as it does.", name);
             Workers.onDemand("coordination-tables").execute(() -> {
-createLater(ours);
-isWaiting = false;
-});
+                createLater(ours);
+                isWaiting = false;
+            });
         }
     }
 

@@ -46,8 +46,8 @@ final class ListenerMethod implements MessageHandler<Object> {
     }
 
     Object bean() {
- return beans.getBean(beanName);
- }
+        return beans.getBean(beanName);
+    }
 
     /** The method by which to call the bean through its proxy; null if the proxy does not pass the call on. */
     static @Nullable Method methodOf(Object bean, Method method) {

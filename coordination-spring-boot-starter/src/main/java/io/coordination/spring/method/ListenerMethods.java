@@ -1,12 +1,11 @@
 package io.coordination.spring.method;
 
-import io.coordination.causal.MessageHandler;
-import io.coordination.durable.OncePerApplication;
-import java.util.Set;
 import io.coordination.annotation.CausalListener;
 import io.coordination.causal.Inbox;
+import io.coordination.causal.MessageHandler;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.SubscriberOptions;
+import io.coordination.durable.OncePerApplication;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.FactoryBean;
@@ -98,7 +98,8 @@ final class ListenerMethods {
             return null;
         }
         ListenerMethod listener = new ListenerMethod(beans, beanName, method, parameters);
-        MessageHandler<Object> handler = annotation.oncePerApplication() ? new OnceListenerMethod(listener, key) : listener;
+        MessageHandler<Object> handler =
+                annotation.oncePerApplication() ? new OnceListenerMethod(listener, key) : listener;
         return attributes.create(
                 "", () -> new Subscriber<>(name, topic, parameters.payload(), handler, options, null, null));
     }
@@ -106,12 +107,14 @@ final class ListenerMethods {
     private void checkOnce(CausalListener annotation, String topic, List<String> problems) {
         if (!annotation.oncePerApplication()) {
             if (!annotation.key().isEmpty()) {
-                problems.add("key orders the messages of a listener that runs once. Add oncePerApplication = true, or remove the key.");
+                problems.add(
+                        "key orders the messages of a listener that runs once. Add oncePerApplication = true, or remove the key.");
             }
             return;
         }
         if (annotation.exactlyOnce()) {
-            problems.add("exactlyOnce means once for each instance, which contradicts oncePerApplication. Remove exactlyOnce.");
+            problems.add(
+                    "exactlyOnce means once for each instance, which contradicts oncePerApplication. Remove exactlyOnce.");
         }
         SubscriberRegistry registry = registry();
         String objection = registry == null ? null : registry.objectionToOnce(topic);
@@ -128,7 +131,9 @@ final class ListenerMethods {
         if (written.contains("concurrency") || said.concurrency() != unset.concurrency()) {
             options = options.withConcurrency(said.concurrency());
         }
-        return written.contains("attempts") || said.attempts() != unset.attempts() ? options.withAttempts(said.attempts()) : options;
+        return written.contains("attempts") || said.attempts() != unset.attempts()
+                ? options.withAttempts(said.attempts())
+                : options;
     }
 
     private SubscriberOptions options(
@@ -147,8 +152,8 @@ final class ListenerMethods {
             options = options.withTimeout(timeout);
         }
         if (annotation.oncePerApplication()) {
-return ofOnce(options, attributes.method());
-}
+            return ofOnce(options, attributes.method());
+        }
         if (annotation.exactlyOnce()) {
             Inbox inbox = inboxes.getIfUnique();
             if (inbox != null) {

@@ -2,10 +2,10 @@ package io.coordination.spring.method;
 
 import io.coordination.causal.ReceivedMessage;
 import io.coordination.durable.OncePerApplication;
-import java.lang.reflect.Method;
-import org.jspecify.annotations.Nullable;
-import org.aopalliance.intercept.MethodInvocation;
 import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Method;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Passes messages to an annotated method that runs once for the application.

@@ -1,7 +1,7 @@
 package io.coordination.spring.method;
 
-import org.jspecify.annotations.Nullable;
 import io.coordination.causal.Subscriber;
+import org.jspecify.annotations.Nullable;
 
 /** Takes the methods with {@code @CausalListener} as subscribers: once each, at start-up, on the thread that starts the application, if no annotation is wrong. */
 @FunctionalInterface

@@ -3,12 +3,11 @@ package io.coordination.spring.method;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.ClassUtils;
-import java.lang.annotation.Annotation;
 import org.springframework.asm.AnnotationVisitor;
 import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassVisitor;
@@ -18,6 +17,7 @@ import org.springframework.asm.Type;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.util.ClassUtils;
 
 /**
  * Finds the attributes that the author of a method has written. Reflection cannot tell {@code concurrency = 1} from the default, and a
@@ -41,7 +41,8 @@ final class WrittenAttributes extends ClassVisitor {
     /** Includes those of composed annotations. Empty if there are no class files, as in a native image. */
     static Set<String> of(Method method, Class<? extends Annotation> type) {
         Set<String> names = new HashSet<>();
-        MergedAnnotation<?> annotation = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).get(type);
+        MergedAnnotation<?> annotation =
+                MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).get(type);
         for (; annotation != null && annotation.isPresent(); annotation = annotation.getMetaSource()) {
             MergedAnnotation<?> composed = annotation.getMetaSource();
             if (composed != null) {
@@ -70,7 +71,8 @@ final class WrittenAttributes extends ClassVisitor {
     }
 
     @Override
-    public @Nullable MethodVisitor visitMethod(int access, String name, String parameters, @Nullable String signature, String @Nullable [] exceptions) {
+    public @Nullable MethodVisitor visitMethod(
+            int access, String name, String parameters, @Nullable String signature, String @Nullable [] exceptions) {
         if (method == null || !name.equals(method.getName()) || !parameters.equals(Type.getMethodDescriptor(method))) {
             return null;
         }
@@ -83,11 +85,13 @@ final class WrittenAttributes extends ClassVisitor {
     }
 
     private @Nullable AnnotationVisitor attributesOf(String found) {
-        return !found.equals(descriptor) ? null : new AnnotationVisitor(api) {
-            @Override
-            public void visit(String name, Object value) {
-                names.add(name);
-            }
-        };
+        return !found.equals(descriptor)
+                ? null
+                : new AnnotationVisitor(api) {
+                    @Override
+                    public void visit(String name, Object value) {
+                        names.add(name);
+                    }
+                };
     }
 }

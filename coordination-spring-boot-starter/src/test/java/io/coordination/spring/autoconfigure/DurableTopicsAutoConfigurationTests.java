@@ -1,5 +1,8 @@
 package io.coordination.spring.autoconfigure;
 
+import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.coordination.annotation.CausalListener;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.Guarantee;
@@ -12,6 +15,7 @@ import io.coordination.jdbc.JdbcDurableStore;
 import io.coordination.jdbc.OutboxTable;
 import io.coordination.spring.method.SubscriberRegistry;
 import java.io.IOException;
+import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -40,6 +44,8 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceInitializationAutoC
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -48,11 +54,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
-import static org.assertj.core.api.Assertions.assertThat;
-import java.lang.annotation.Retention;
-import static io.coordination.jdbc.CopiesOnAStore.eventually;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** Listeners of durable topics in an application. */
 @Timeout(120)
@@ -113,12 +114,15 @@ class DurableTopicsAutoConfigurationTests {
     @Test
     void keysRunInParallelByDefaultAndEachInItsOrder() {
         context.withBean(Shipping.class).run(started -> {
-            List<Order> orders = IntStream.range(0, 40).mapToObj(number -> new Order(number % 4, number / 4)).toList();
+            List<Order> orders = IntStream.range(0, 40)
+                    .mapToObj(number -> new Order(number % 4, number / 4))
+                    .toList();
             orders.forEach(order -> messages(started).publish("sales", order));
 
             List<Order> shipped = started.getBean(Shipping.class).shipped;
             eventually(() -> assertThat(shipped).hasSameSizeAs(orders));
-            assertThat(shipped.stream().collect(Collectors.groupingBy(Order::id))).isEqualTo(orders.stream().collect(Collectors.groupingBy(Order::id)));
+            assertThat(shipped.stream().collect(Collectors.groupingBy(Order::id)))
+                    .isEqualTo(orders.stream().collect(Collectors.groupingBy(Order::id)));
         });
     }
 
@@ -144,7 +148,11 @@ class DurableTopicsAutoConfigurationTests {
         SubscriberRegistry registry = new SubscriberRegistry() {
             @Override
             public void add(Subscriber<?> subscriber) {
-                found.put(subscriber.name(), List.of(subscriber.options().concurrency(), subscriber.options().attempts()));
+                found.put(
+                        subscriber.name(),
+                        List.of(
+                                subscriber.options().concurrency(),
+                                subscriber.options().attempts()));
             }
 
             @Override
@@ -156,7 +164,13 @@ class DurableTopicsAutoConfigurationTests {
         context.withBean("a", Written.class)
                 .withBean(SubscriberRegistry.class, () -> registry, definition -> definition.setPrimary(true))
                 .run(started -> assertThat(found)
-                        .isEqualTo(Map.of("a.nothing", List.of(4, 35), "a.defaultsOfOthers", List.of(1, 5), "a.composed", List.of(1, 35))));
+                        .isEqualTo(Map.of(
+                                "a.nothing",
+                                List.of(4, 35),
+                                "a.defaultsOfOthers",
+                                List.of(1, 5),
+                                "a.composed",
+                                List.of(1, 35))));
     }
 
     static class Wrong {
@@ -176,18 +190,25 @@ class DurableTopicsAutoConfigurationTests {
 
     @Test
     void theStartNamesAllWrongListeners() {
-        context.withBean(Wrong.class).run(started -> assertThat(started)
-                .getFailure()
-                .hasMessageContainingAll(
-                        "coordination.messages.topics[prices].publish=durable", "Add oncePerApplication = true", "Remove exactlyOnce", "#ordr"));
+        context.withBean(Wrong.class)
+                .run(started -> assertThat(started)
+                        .getFailure()
+                        .hasMessageContainingAll(
+                                "coordination.messages.topics[prices].publish=durable",
+                                "Add oncePerApplication = true",
+                                "Remove exactlyOnce",
+                                "#ordr"));
     }
 
     @Test
     void aUserWhoMayNotCreateTheTablesWorksAsBeforeAndIsToldTheScript(CapturedOutput output) {
         createTablesOfLastRelease();
-        admin.execute("create user shop password 'shop'; grant select, insert, update, delete on coordination_outbox to shop");
+        admin.execute(
+                "create user shop password 'shop'; grant select, insert, update, delete on coordination_outbox to shop");
         ApplicationContextRunner restricted = context.withPropertyValues(
-                "spring.datasource.url=" + url.substring(0, url.indexOf(';')), "spring.datasource.username=shop", "spring.datasource.password=shop",
+                "spring.datasource.url=" + url.substring(0, url.indexOf(';')),
+                "spring.datasource.username=shop",
+                "spring.datasource.password=shop",
                 "coordination.jdbc.initialize-schema=never");
 
         restricted.withBean(Mails.class).run(started -> {
@@ -197,13 +218,21 @@ class DurableTopicsAutoConfigurationTests {
         });
 
         assertThat(output).containsOnlyOnce("Run io/coordination/jdbc/durable.sql");
-        restricted.withBean(Shipping.class).run(started -> assertThat(started).getFailure().hasMessageContaining("Create them with io/coordination/jdbc/durable.sql"));
+        restricted
+                .withBean(Shipping.class)
+                .run(started -> assertThat(started)
+                        .getFailure()
+                        .hasMessageContaining("Create them with io/coordination/jdbc/durable.sql"));
     }
 
     @Test
     void aScriptThatFailsDoesNotStopTheStart(CapturedOutput output) {
         String tooLongWithASuffix = "o".repeat(62);
-        copies.start("MARIADB", List.of(Application.class), DURABLE, "--coordination.jdbc.outbox-table=" + tooLongWithASuffix);
+        copies.start(
+                "MARIADB",
+                List.of(Application.class),
+                DURABLE,
+                "--coordination.jdbc.outbox-table=" + tooLongWithASuffix);
 
         assertThat(output).contains("Run io/coordination/jdbc/durable.sql");
     }
@@ -213,7 +242,8 @@ class DurableTopicsAutoConfigurationTests {
     void listenersGetEachMessageOnceIfTheDatabaseAnswersOnlyAfterTheStart(boolean hasTables) {
         createTablesOfLastRelease();
         if (hasTables) {
-            new ResourceDatabasePopulator(new ClassPathResource(JdbcDurableStore.SCRIPT)).execute(admin.getDataSource());
+            new ResourceDatabasePopulator(new ClassPathResource(JdbcDurableStore.SCRIPT))
+                    .execute(admin.getDataSource());
         }
         AtomicBoolean isUp = new AtomicBoolean();
         DataSource late = new AbstractDataSource() {
@@ -231,13 +261,17 @@ class DurableTopicsAutoConfigurationTests {
             }
         };
 
-        context.withBean(DataSource.class, () -> late).withBean(Mails.class).withPropertyValues("coordination.jdbc.initialize-schema=never").run(started -> {
-            isUp.set(true);
-            publishUntilHandled(started, "first");
-            publishUntilHandled(started, "second");
+        context.withBean(DataSource.class, () -> late)
+                .withBean(Mails.class)
+                .withPropertyValues("coordination.jdbc.initialize-schema=never")
+                .run(started -> {
+                    isUp.set(true);
+                    publishUntilHandled(started, "first");
+                    publishUntilHandled(started, "second");
 
-            eventually(() -> assertThat(started.getBean(Mails.class).mailed).containsExactly("first", "second"));
-        });
+                    eventually(() ->
+                            assertThat(started.getBean(Mails.class).mailed).containsExactly("first", "second"));
+                });
     }
 
     @EnableAutoConfiguration
@@ -260,29 +294,41 @@ class DurableTopicsAutoConfigurationTests {
 
     @Test
     void aStuckDurableTopicHoldsUpNoOtherTopic() {
-        context.withBean(Stuck.class).withPropertyValues("coordination.messages.window=8").run(started -> {
-            for (int number = 0; number < 200; number++) {
-                messages(started).publish("sales", "order");
-                messages(started).publish("prices", "tea");
-            }
+        context.withBean(Stuck.class)
+                .withPropertyValues("coordination.messages.window=8")
+                .run(started -> {
+                    for (int number = 0; number < 200; number++) {
+                        messages(started).publish("sales", "order");
+                        messages(started).publish("prices", "tea");
+                    }
 
-            eventually(() -> assertThat(started.getBean(Stuck.class).prices).hasValue(200));
-        });
+                    eventually(() ->
+                            assertThat(started.getBean(Stuck.class).prices).hasValue(200));
+                });
     }
 
     @Test
     void aListenerGetsTheMessagesOfAnInstanceThatDoesNotWriteTheLog() {
         ConfigurableApplicationContext first = copies.start("H2", List.of(Application.class, Shipping.class), DURABLE);
         ConfigurableApplicationContext second = copies.start("H2", List.of(Application.class, Shipping.class), DURABLE);
-        ConfigurableApplicationContext withoutTables = copies.start("H2", List.of(Application.class), DURABLE,
+        ConfigurableApplicationContext withoutTables = copies.start(
+                "H2",
+                List.of(Application.class),
+                DURABLE,
                 "--spring.autoconfigure.exclude=" + DurableTopicsAutoConfiguration.class.getName());
-        List<Order> orders = IntStream.range(0, 30).mapToObj(number -> new Order(number, 0)).toList();
-        Stream.of(first, second).forEach(copy -> IntStream.range(0, 4).forEach(each -> copy.getBean(Shipping.class).together.countDown()));
+        List<Order> orders =
+                IntStream.range(0, 30).mapToObj(number -> new Order(number, 0)).toList();
+        Stream.of(first, second)
+                .forEach(copy -> IntStream.range(0, 4)
+                        .forEach(each -> copy.getBean(Shipping.class).together.countDown()));
 
         orders.forEach(order -> publishUntilHandled(order.id() % 2 == 0 ? withoutTables : first, order));
 
-        eventually(() -> assertThat(first.getBean(DurableListeners.class).backlogs()).extracting(ListenerBacklog::messages).containsExactly(0L));
-        assertThat(Stream.of(first, second).flatMap(copy -> copy.getBean(Shipping.class).shipped.stream())).containsExactlyInAnyOrderElementsOf(orders);
+        eventually(() -> assertThat(first.getBean(DurableListeners.class).backlogs())
+                .extracting(ListenerBacklog::messages)
+                .containsExactly(0L));
+        assertThat(Stream.of(first, second).flatMap(copy -> copy.getBean(Shipping.class).shipped.stream()))
+                .containsExactlyInAnyOrderElementsOf(orders);
     }
 
     private void createTablesOfLastRelease() {
@@ -290,7 +336,10 @@ class DurableTopicsAutoConfigurationTests {
     }
 
     private static void publishUntilHandled(ApplicationContext application, Object payload) {
-        messages(application).publish("sales", payload, PublishOptions.defaults().withGuarantee(Guarantee.HANDLED)).toCompletableFuture().join();
+        messages(application)
+                .publish("sales", payload, PublishOptions.defaults().withGuarantee(Guarantee.HANDLED))
+                .toCompletableFuture()
+                .join();
     }
 
     private static CrossInstanceSynchronizer messages(ApplicationContext application) {

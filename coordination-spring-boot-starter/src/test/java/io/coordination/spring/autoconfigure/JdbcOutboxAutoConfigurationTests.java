@@ -40,7 +40,7 @@ class JdbcOutboxAutoConfigurationTests {
                     JdbcFencingAutoConfiguration.class,
                     JdbcInboxAutoConfiguration.class,
                     JdbcOutboxAutoConfiguration.class,
-DurableTopicsAutoConfiguration.class));
+                    DurableTopicsAutoConfiguration.class));
 
     private final ApplicationContextRunner embedded = context.withPropertyValues(
                     "spring.datasource.generate-unique-name=true")
