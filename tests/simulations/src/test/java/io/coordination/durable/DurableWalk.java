@@ -1,0 +1,314 @@
+package io.coordination.durable;
+
+import static io.coordination.durable.SimulatedTables.ONCE;
+
+import io.coordination.causal.SubscriberOptions;
+import io.coordination.durable.Dispatcher.Call;
+import io.coordination.durable.Dispatcher.Outcome;
+import io.coordination.durable.KeyTransaction.KeyRow;
+import io.coordination.durable.Retention.Registration;
+import io.coordination.time.Alarm;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
+/**
+ * Instances come under new names, stop, are killed and are paused, while messages are published. Polls fail before or after their
+ * commit, and listeners fail. Each instance has a listener that runs once, or one that runs on each, or both. Then the faults end, but
+ * one key fails until all others are done.
+ */
+final class DurableWalk {
+
+    private static final String EACH = "mails";
+    private static final String POISONED = "k0";
+    private static final long MILLI = 1_000_000;
+    private static final long SECOND = 1_000 * MILLI;
+    private static final long PATIENCE = 30 * SECOND;
+    private static final long FAULTS_END = 90 * SECOND;
+
+    private static final SubscriberOptions OPTIONS =
+            OncePerApplication.DEFAULTS.withConcurrency(2).withBackoff(Duration.ofSeconds(1), Duration.ofSeconds(4));
+
+    private record Event(long at, long order, Runnable action) {}
+
+    int kills;
+    int takeovers;
+    int lostRaces;
+
+    private final long seed;
+    private final Random random;
+    private final SimulatedTables tables = new SimulatedTables();
+    private final PriorityQueue<Event> events =
+            new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::order));
+    private final List<Instance> instances = new ArrayList<>();
+
+    /** The positions that are not shipped yet, by key. */
+    private final Map<String, Deque<Long>> unshipped = new TreeMap<>();
+
+    private final Set<Long> unmailed = new TreeSet<>();
+    private final Map<Long, Long> pausedUntil = new HashMap<>();
+
+    private long now;
+    private long order;
+    private int names;
+    private boolean isPoisoned = true;
+
+    DurableWalk(long seed) {
+        this.seed = seed;
+        this.random = new Random(seed);
+    }
+
+    DurableWalk run() {
+        // The first listeners get the messages from before their registration
+        publish();
+        start(List.of(ONCE, EACH));
+        IntStream.range(0, 40).forEach(each -> at(random.nextLong(FAULTS_END), this::publish));
+        IntStream.range(0, 14).forEach(each -> at(random.nextLong(FAULTS_END), this::disturb));
+        runUntil(FAULTS_END, () -> false);
+        start(List.of(ONCE, EACH));
+        runUntil(
+                now + 120 * SECOND,
+                () -> unshipped.entrySet().stream()
+                        .allMatch(
+                                key -> key.getValue().isEmpty() || key.getKey().equals(POISONED)),
+                "a failing key has held up others");
+        isPoisoned = false;
+        runUntil(
+                now + 120 * SECOND,
+                () -> tables.log.isEmpty() && tables.keys.isEmpty() && tables.deliveries.isEmpty(),
+                "rows remain");
+        return this;
+    }
+
+    private void runUntil(long end, BooleanSupplier isDone, String otherwise) {
+        runUntil(end, isDone);
+        check(isDone.getAsBoolean(), otherwise);
+    }
+
+    private void runUntil(long end, BooleanSupplier isDone) {
+        while (!events.isEmpty() && events.element().at() <= end && !isDone.getAsBoolean()) {
+            Event event = events.remove();
+            now = event.at();
+            tables.now = now / 1_000;
+            event.action().run();
+        }
+    }
+
+    private void at(long time, Runnable action) {
+        check(++order < 200_000, "the instances poll without end");
+        events.add(new Event(Math.max(time, now), order, action));
+    }
+
+    private boolean isFault(int oneIn) {
+        return now < FAULTS_END && random.nextInt(oneIn) == 0;
+    }
+
+    private void publish() {
+        for (int count = random.nextInt(1, 8); count > 0; count--) {
+            String key = "k" + random.nextInt(6);
+            long position = tables.append(key).position();
+            unshipped.computeIfAbsent(key, unused -> new ArrayDeque<>()).add(position);
+            unmailed.add(position);
+        }
+        instances.stream()
+                .filter(instance -> !isFault(5))
+                .forEach(instance -> instance.after(MILLI, () -> instance.dispatcher.wake(now)));
+    }
+
+    private void disturb() {
+        int kind = random.nextInt(7);
+        if (kind < 3 || instances.isEmpty()) {
+            start(List.of(List.of(ONCE), List.of(EACH), List.of(ONCE, EACH)).get(random.nextInt(3)));
+            return;
+        }
+        Instance instance = instances.get(random.nextInt(instances.size()));
+        if (kind == 3) {
+            kills++;
+            instances.remove(instance);
+        } else if (kind == 4) {
+            instance.after(0, () -> instance.dispatcher.stop(now));
+        } else {
+            instance.resumesAt = Math.max(instance.resumesAt, Math.min(FAULTS_END, now + random.nextLong(20 * SECOND)));
+        }
+    }
+
+    private void start(List<String> listeners) {
+        Instance instance = new Instance("pod-" + ++names, listeners);
+        instances.add(instance);
+        instance.position = instance.register();
+        instance.after(0, instance::look);
+    }
+
+    private void check(boolean holds, String violation) {
+        if (!holds) {
+            throw new AssertionError(violation + "\nseed " + seed + ", at " + now / MILLI + " ms");
+        }
+    }
+
+    private static String keyOf(LogEntry entry) {
+        return new String(entry.payload().bytes(), StandardCharsets.UTF_8);
+    }
+
+    private final class Instance {
+
+        final String node;
+        final List<String> listeners;
+        final Dispatcher dispatcher;
+        long resumesAt;
+        long alarm = Alarm.NEVER;
+        long position;
+        boolean wasForgotten;
+
+        Instance(String node, List<String> listeners) {
+            this.node = node;
+            this.listeners = listeners;
+            this.dispatcher = new Dispatcher(node, OPTIONS);
+        }
+
+        /** Runs an action as a step of this instance, unless it has ended by then. */
+        void after(long delay, Runnable action) {
+            at(now + delay, () -> {
+                if (now < resumesAt) {
+                    after(resumesAt - now, action);
+                } else if (instances.contains(this)) {
+                    action.run();
+                    settle();
+                }
+            });
+        }
+
+        long register() {
+            tables.apply(Retention.register(
+                    tables.progress(),
+                    node,
+                    listeners.stream()
+                            .map(name -> new Registration(name, name.equals(ONCE)))
+                            .toList()));
+            return tables.progress().find(EACH, node).map(Cursor::position).orElse(0L);
+        }
+
+        void look() {
+            if (!listeners.stream().allMatch(listener -> tables.heartbeat(listener, node))) {
+                wasForgotten = true;
+                long unused = register();
+            }
+            if (listeners.contains(EACH)) {
+                mail();
+            }
+            tables.apply(Retention.tidy(tables.progress(), PATIENCE / 1_000, 0));
+            Map<Long, LogEntry> deleted = tables.log.headMap(tables.progress().start(), true);
+            deleted.values()
+                    .forEach(entry -> check(
+                            !unmailed.contains(entry.position())
+                                    && !unshipped.get(keyOf(entry)).contains(entry.position()),
+                            "an unhandled message was deleted"));
+            deleted.clear();
+            dispatcher.wake(now);
+            after(SECOND, this::look);
+        }
+
+        /** Some instances are slower than others. */
+        private void mail() {
+            for (int count = random.nextInt(now < FAULTS_END ? 6 : 50); count > 0 && position < tables.head; count--) {
+                check(tables.log.containsKey(position + 1) || wasForgotten, "a running instance has missed a message");
+                unmailed.remove(++position);
+            }
+            tables.advance(EACH, node, position);
+        }
+
+        private void settle() {
+            if (listeners.contains(ONCE)) {
+                for (Call call = dispatcher.nextCall(now); call != null; call = dispatcher.nextCall(now)) {
+                    begin(call);
+                }
+                Poll poll = dispatcher.nextPoll(now);
+                if (poll != null) {
+                    send(poll);
+                }
+                long due = dispatcher.due();
+                if (due < alarm) {
+                    alarm = due;
+                    after(Math.max(0, due - now), () -> alarm = alarm == due ? Alarm.NEVER : alarm);
+                }
+            }
+            if (dispatcher.isFinished()) {
+                tables.apply(Retention.leave(tables.progress(), node, Set.of()));
+                instances.remove(this);
+            }
+        }
+
+        private void send(Poll poll) {
+            at(now + delay(), () -> {
+                if (isFault(40)) {
+                    after(delay(), () -> dispatcher.pollFailed(now));
+                    return;
+                }
+                Map<String, KeyRow> before = Map.copyOf(tables.keys);
+                Poll.Result result = KeyAssignment.answer(poll, tables, DurableWalk::keyOf);
+                before.values().forEach(this::checkChangeOf);
+                poll.releases().stream()
+                        .filter(release -> before.containsKey(release.key())
+                                && before.get(release.key()).owner().equals(node))
+                        .forEach(release -> pausedUntil.put(
+                                release.position(), tables.now + release.pause().toNanos() / 1_000));
+                after(delay(), isFault(40) ? () -> dispatcher.pollFailed(now) : () -> dispatcher.polled(result, now));
+            });
+        }
+
+        private void checkChangeOf(KeyRow before) {
+            if (!before.owner().isEmpty() && !before.owner().equals(node)) {
+                KeyRow after = tables.keys.get(before.key());
+                boolean isTaken = after == null || !after.owner().equals(before.owner());
+                check(!isTaken || before.dueAt() <= tables.now, "a lease was taken from its owner");
+                takeovers += isTaken ? 1 : 0;
+            }
+        }
+
+        private long delay() {
+            return isFault(60) ? random.nextLong(15 * SECOND) : random.nextLong(MILLI, 5 * MILLI);
+        }
+
+        private void begin(Call call) {
+            KeyRow row = tables.keys.get(call.key());
+            long position = call.entry().position();
+            check(
+                    row != null && row.owner().equals(node) && row.dueAt() > tables.now,
+                    "a message began without a lease");
+            check(
+                    tables.now >= pausedUntil.getOrDefault(position, 0L),
+                    "a message came again before its pause had ended");
+            after(
+                    isFault(12) ? random.nextLong(14 * SECOND) : random.nextLong(40 * MILLI),
+                    () -> dispatcher.ended(call, end(call), now));
+        }
+
+        private Outcome end(Call call) {
+            long position = call.entry().position();
+            if (isFault(15) || (isPoisoned && call.key().equals(POISONED) && now > FAULTS_END / 2)) {
+                return random.nextBoolean() ? Outcome.FAILED : Outcome.UNAVAILABLE;
+            }
+            if (tables.deliveries.remove(position) == null) {
+                lostRaces++;
+                return Outcome.LOST;
+            }
+            Deque<Long> ofKey = unshipped.get(call.key());
+            check(ofKey.contains(position), "a message was handled twice");
+            check(ofKey.remove() == position, "a message overtook one of its key");
+            // The answer to the commit may be lost
+            return isFault(30) ? Outcome.FAILED : Outcome.DONE;
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package io.coordination.durable;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.Mutant;
+import io.coordination.Mutation;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** {@code -Dwalk.seeds=N} runs more walks than the default, and {@code -Dwalk.seed=N} runs one. */
+class DurableWalkTests {
+
+    private static final int SEEDS = Integer.getInteger("walk.seeds", 150);
+
+    @Test
+    void eachMessageIsHandledOnceInTheOrderOfItsKeyAndDeletedOnlyAfterThat() {
+        Long one = Long.getLong("walk.seed");
+        if (one != null) {
+            new DurableWalk(one).run();
+            return;
+        }
+        int[] counts = new int[3];
+        for (int seed = 0; seed < SEEDS; seed++) {
+            DurableWalk walk = new DurableWalk(seed).run();
+            counts[0] += walk.kills;
+            counts[1] += walk.takeovers;
+            counts[2] += walk.lostRaces;
+        }
+
+        assertThat(counts[0]).as("kills").isGreaterThan(SEEDS);
+        assertThat(counts[1]).as("takeovers of keys").isGreaterThan(SEEDS);
+        assertThat(counts[2]).as("messages that two instances ran").isGreaterThan(SEEDS / 10);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("mutations")
+    void aWeakenedRuleIsNoticed(Mutation mutation) {
+        mutation.assertNoticedWithin(500, seed -> new DurableWalk(seed).run());
+    }
+
+    static Stream<Mutation> mutations() {
+        String overtook = "a message overtook one of its key";
+        String deleted = "an unhandled message was deleted";
+        String withoutLease = "a message began without a lease";
+        String taken = "a lease was taken from its owner";
+        return Stream.of(
+                new Mutation(
+                        "a key goes on after a failure",
+                        overtook,
+                        Mutant.of(Dispatcher.class, "outcome == Outcome.DONE && !held", "!held")),
+                new Mutation(
+                        "a lease counts from its answer",
+                        withoutLease,
+                        Mutant.of(Dispatcher.class, "Math.min(now + TURN, polledAt + LEASE - MARGIN)", "now + TURN")),
+                new Mutation(
+                        "a claimed key is kept without end",
+                        withoutLease,
+                        Mutant.of(Dispatcher.class, "isStopped || now >= held.beginBy", "isStopped")
+                                .and(Dispatcher.class, "held -> held.beginBy", "held -> Alarm.NEVER")),
+                new Mutation(
+                        "new messages ignore the row of their key",
+                        overtook + "|" + withoutLease,
+                        Mutant.of(KeyAssignment.class, "stored.existing().contains(key) &&", "stored == null &&")),
+                new Mutation(
+                        "a former owner gives a key back",
+                        taken,
+                        Mutant.of(
+                                KeyAssignment.class, "row != null && row.owner().equals(poll.owner())", "row != null")),
+                new Mutation(
+                        "a failure has no pause",
+                        "a message came again before its pause had ended",
+                        Mutant.of(KeyAssignment.class, "now + micros(release.pause())", "now")),
+                new Mutation(
+                        "sorting leaves the cursor",
+                        "a message was handled twice|the instances poll without end",
+                        Mutant.of(KeyAssignment.class, "transaction.write(cursor,", "transaction.write(0,")),
+                new Mutation(
+                        "a key with deliveries is deleted",
+                        overtook + "|a failing key.*|rows remain",
+                        Mutant.of(
+                                KeyAssignment.class,
+                                "if (row.first() == 0) {",
+                                "if (row.first() == 0 || due.size() > poll.wanted()) {")),
+                new Mutation(
+                        "a sorted message counts as handled",
+                        deleted,
+                        Mutant.of(TopicProgress.class, "pendingOf(listener.listener()).first() - 1", "Long.MAX_VALUE")),
+                new Mutation(
+                        "only running listeners keep messages",
+                        deleted,
+                        Mutant.of(
+                                Retention.class,
+                                "if (cursor.isListener()) {",
+                                "if (cursor.isListener() && !progress.running(cursor.listener()).isEmpty()) {")),
+                new Mutation(
+                        "a slow instance keeps no messages",
+                        "a running instance has missed a message",
+                        Mutant.of(
+                                Retention.class,
+                                "} else if (cursor.kind() == Kind.READER) {",
+                                "} else if (handled < 0) {")),
+                new Mutation(
+                        "a new instance begins at the head",
+                        deleted,
+                        Mutant.of(
+                                Retention.class, ".orElse(progress.handledBy(listener))", ".orElse(progress.head())")),
+                new Mutation(
+                        "the first listeners begin at the head",
+                        deleted + "|" + overtook,
+                        Mutant.of(
+                                Retention.class,
+                                "? progress.start() : progress.head()",
+                                "? progress.head() : progress.head()")));
+    }
+}

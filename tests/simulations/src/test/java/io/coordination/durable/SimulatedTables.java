@@ -1,0 +1,138 @@
+package io.coordination.durable;
+
+import io.coordination.ProcessId;
+import io.coordination.causal.MessageId;
+import io.coordination.channel.Body;
+import io.coordination.durable.Cursor.Kind;
+import io.coordination.durable.Cursors.Changes;
+import io.coordination.durable.KeyTransaction.KeyRow;
+import io.coordination.durable.TopicProgress.Pending;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The tables of one topic, with one listener that runs once. Each call is atomic, as a transaction under its lock is. */
+final class SimulatedTables implements KeyTransaction {
+
+    static final String TOPIC = "sales";
+    static final String ONCE = "shipping";
+
+    final NavigableMap<Long, LogEntry> log = new TreeMap<>();
+    final NavigableMap<Long, String> deliveries = new TreeMap<>();
+    final Map<String, KeyRow> keys = new TreeMap<>();
+
+    /** Microseconds. */
+    long now;
+
+    long head;
+
+    private final Map<String, Cursor> cursors = new TreeMap<>();
+
+    LogEntry append(String payload) {
+        LogEntry entry = new LogEntry(
+                ++head,
+                new MessageId(new ProcessId("web", 1), head),
+                Body.of(payload.getBytes(StandardCharsets.UTF_8)),
+                null);
+        log.put(head, entry);
+        return entry;
+    }
+
+    TopicProgress progress() {
+        List<Cursor> all = new ArrayList<>(cursors.values());
+        all.add(new Cursor(Kind.HEAD, TOPIC, "", "", head, 0));
+        Pending pending = new Pending(
+                deliveries.isEmpty() ? Long.MAX_VALUE : deliveries.firstKey(),
+                keys.values().stream().mapToLong(KeyRow::dueAt).min().orElse(Long.MAX_VALUE));
+        return new TopicProgress(
+                TOPIC, now, all, false, log.isEmpty() ? Long.MAX_VALUE : log.firstKey(), Map.of(ONCE, pending));
+    }
+
+    void apply(Changes changes) {
+        changes.put()
+                .forEach(cursor -> cursors.merge(
+                        id(cursor.listener(), cursor.node()),
+                        cursor,
+                        (old, put) -> put.at(Math.max(old.position(), put.position()))));
+        changes.delete().forEach(cursor -> cursors.remove(id(cursor.listener(), cursor.node())));
+    }
+
+    /** Returns whether the instance is still known. */
+    boolean heartbeat(String listener, String node) {
+        return cursors.computeIfPresent(
+                        id(listener, node),
+                        (id, old) -> new Cursor(old.kind(), TOPIC, listener, node, old.position(), now))
+                != null;
+    }
+
+    void advance(String listener, String node, long position) {
+        Stream.of("", node)
+                .forEach(each -> cursors.computeIfPresent(
+                        id(listener, each), (id, old) -> old.at(Math.max(old.position(), position))));
+    }
+
+    private static String id(String listener, String node) {
+        return listener + "/" + node;
+    }
+
+    @Override
+    public Found begin(List<String> named, int earliest, int messages) {
+        return new Found(
+                now,
+                named.stream()
+                        .filter(keys::containsKey)
+                        .map(key -> withFirst(keys.get(key)))
+                        .toList(),
+                keys.values().stream()
+                        .sorted(Comparator.comparingLong(KeyRow::dueAt))
+                        .limit(earliest)
+                        .map(this::withFirst)
+                        .toList(),
+                log.tailMap(cursors.get(id(ONCE, "")).position(), false).values().stream()
+                        .limit(messages)
+                        .toList());
+    }
+
+    private KeyRow withFirst(KeyRow row) {
+        return new KeyRow(
+                row.key(),
+                row.owner(),
+                row.dueAt(),
+                row.failedPosition(),
+                row.attempts(),
+                positionsOf(row.key()).findFirst().orElse(0L));
+    }
+
+    private Stream<Long> positionsOf(String key) {
+        return deliveries.entrySet().stream()
+                .filter(each -> each.getValue().equals(key))
+                .map(Map.Entry::getKey);
+    }
+
+    @Override
+    public Stored read(List<String> asked, List<String> claimed, int deliveriesOfEach) {
+        return new Stored(
+                asked.stream().filter(keys::containsKey).collect(Collectors.toSet()),
+                claimed.stream()
+                        .collect(Collectors.toMap(
+                                key -> key,
+                                key -> positionsOf(key)
+                                        .limit(deliveriesOfEach)
+                                        .map(log::get)
+                                        .toList())));
+    }
+
+    @Override
+    public void write(long cursor, Map<Long, String> added, List<KeyRow> put, List<String> delete) {
+        advance(ONCE, "", cursor);
+        deliveries.putAll(added);
+        delete.forEach(keys::remove);
+        put.forEach(row -> keys.put(row.key(), row));
+    }
+}
