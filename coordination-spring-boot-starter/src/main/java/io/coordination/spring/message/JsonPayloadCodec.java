@@ -2,15 +2,14 @@ package io.coordination.spring.message;
 
 import io.coordination.causal.PayloadCodec;
 import io.coordination.channel.Body;
-import java.io.ByteArrayOutputStream;
 import java.lang.reflect.Type;
 import java.nio.charset.CharacterCodingException;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.SequenceWriter;
+import tools.jackson.databind.cfg.SerializationContexts;
+import tools.jackson.databind.introspect.AnnotationIntrospectorPair;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
 
@@ -21,6 +20,8 @@ import tools.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
  * <p>Nothing that comes over the network names a class: default typing is off, and class names that an annotation asks for are refused.
  * Properties that the declared type does not have are ignored, and numbers that are missing are zero, so that instances of two versions understand each other.
  *
+ * <p>A value with {@code @JsonTypeInfo} has its type id also within a generic payload, such as an {@code Envelope<Payment>} or a {@code Map<String, Payment>}.
+ *
  * <p>Safe for any thread.
  */
 public final class JsonPayloadCodec implements PayloadCodec {
@@ -30,8 +31,14 @@ public final class JsonPayloadCodec implements PayloadCodec {
 
     /** @param mapper whose modules and other settings are taken over; it is not changed */
     public JsonPayloadCodec(JsonMapper mapper) {
-        this.mapper = mapper.rebuild()
-                .deactivateDefaultTyping()
+        JsonMapper.Builder builder = mapper.rebuild();
+        // An application that has replaced this lookup keeps its own
+        if (builder.serializationContexts().getClass() == SerializationContexts.DefaultImpl.class) {
+            builder.serializationContexts(new ErasedTypeIds());
+        }
+        this.mapper = builder.deactivateDefaultTyping()
+                .annotationIntrospector(
+                        AnnotationIntrospectorPair.create(builder.annotationIntrospector(), new DeducedTypes()))
                 // Without rules it allows no type
                 .polymorphicTypeValidator(
                         BasicPolymorphicTypeValidator.builder().build())
@@ -50,19 +57,7 @@ public final class JsonPayloadCodec implements PayloadCodec {
         if (PlainPayloadCodec.takes(value.getClass())) {
             return plain.write(value);
         }
-        return value instanceof Collection<?> elements
-                        && value.getClass().getName().startsWith("java.util.")
-                ? writeEach(elements)
-                : mapper.writeValueAsBytes(value);
-    }
-
-    /** The declared type of the elements is unknown here. So each element is written with its own type information, if its type has any. */
-    private byte[] writeEach(Collection<?> elements) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (SequenceWriter writer = mapper.writer().writeValuesAsArray(bytes)) {
-            writer.writeAll(elements);
-        }
-        return bytes.toByteArray();
+        return mapper.writeValueAsBytes(value);
     }
 
     /**

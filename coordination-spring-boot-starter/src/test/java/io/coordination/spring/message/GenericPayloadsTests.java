@@ -1,0 +1,359 @@
+package io.coordination.spring.message;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonTypeInfo.As;
+import com.fasterxml.jackson.annotation.JsonTypeInfo.Id;
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.lang.reflect.Array;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.core.ResolvableType;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.annotation.JsonSerialize;
+import tools.jackson.databind.exc.InvalidTypeIdException;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.jsontype.TypeSerializer;
+import tools.jackson.databind.type.TypeFactory;
+
+class GenericPayloadsTests {
+
+    /** Reads and writes generic holders as release 0.2 does. */
+    private static final JsonMapper PLAIN = JsonMapper.shared();
+
+    private static final TypeFactory TYPES = PLAIN.getTypeFactory();
+
+    private final JsonPayloadCodec codec = new JsonPayloadCodec(PLAIN);
+
+    static Stream<Arguments> alternatives() {
+        return Stream.of(
+                Arguments.of(Payment.class, new Card("17")),
+                Arguments.of(Card.class, new Card("17")),
+                Arguments.of(Payment.class, Cash.EURO),
+                Arguments.of(Payment.class, new Voucher("17")),
+                Arguments.of(Payment.class, new Coins(List.of(1, 2))),
+                Arguments.of(InObject.class, new InObject.One(1)),
+                Arguments.of(InArray.class, new InArray.One(1)),
+                Arguments.of(External.class, new External.One(1)),
+                Arguments.of(Existing.class, new Existing.One("one")),
+                Arguments.of(Deduced.class, new Deduced.Two(2)),
+                Arguments.of(Visible.class, new Visible.One("first", 1)),
+                Arguments.of(Visible.class, new Visible.One("second", 1)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("alternatives")
+    void everyHolderIsReadAsItWasPublished(Class<?> declared, Object value) throws Exception {
+        Held alone = new Held(value, TYPES.constructType(declared));
+        for (Held outer : alone.inEveryHolder()) {
+            assertIsRead(outer);
+            for (Held nested : outer.inEveryHolder()) {
+                assertIsRead(nested);
+            }
+        }
+    }
+
+    private void assertIsRead(Held held) throws Exception {
+        byte[] json = codec.write(held.value());
+        String description = held.type().toCanonical() + " from " + new String(json, UTF_8);
+
+        assertThat(codec.read(json, held.type()))
+                .as(description)
+                .usingRecursiveComparison()
+                .isEqualTo(held.value());
+    }
+
+    @Test
+    void aPlainMapperReadsEveryHolder() throws Exception {
+        for (Held held : new Held(new InObject.One(1), TYPES.constructType(InObject.class)).inEveryHolder()) {
+            assertThat(PLAIN.<Object>readValue(json(held.value()), held.type()))
+                    .usingRecursiveComparison()
+                    .isEqualTo(held.value());
+        }
+    }
+
+    @Test
+    void deductionDoesNotLetAPayloadNameAClass() {
+        for (String name : List.of(Undeclared.class.getName(), Deduced.Two.class.getName() + "<java.lang.Object>")) {
+            byte[] json = ("[\"" + name + "\", {\"two\": 2}]").getBytes(UTF_8);
+
+            assertThatThrownBy(() -> codec.read(json, Deduced.class)).isInstanceOf(InvalidTypeIdException.class);
+        }
+    }
+
+    @Test
+    void oneHolderMayHaveDifferentAlternativesAndOtherValues() throws Exception {
+        Pair<List<Payment>, String> pair = new Pair<>(List.of(new Card("17"), Cash.EURO), "red");
+        Type declared = ResolvableType.forClassWithGenerics(
+                        Pair.class,
+                        ResolvableType.forClassWithGenerics(List.class, Payment.class),
+                        ResolvableType.forClass(String.class))
+                .getType();
+
+        assertThat(codec.read(codec.write(pair), declared)).isEqualTo(pair);
+    }
+
+    @Test
+    void theNamesOfMixInsAreWritten() throws Exception {
+        JsonPayloadCodec mixed = new JsonPayloadCodec(
+                JsonMapper.builder().addMixIn(Plain.class, PlainMixIn.class).build());
+
+        assertThat(new String(mixed.write(new Envelope<>(new Plain(1))), UTF_8))
+                .isEqualTo("{\"body\":{\"@type\":\"plain\",\"number\":1}}");
+    }
+
+    static Stream<Object> payloadsThatNeedNoFurtherId() {
+        InObject value = new InObject.One(1);
+        return Stream.of(
+                value,
+                new InObject[] {value},
+                new Envelope<>(new Plain(1)),
+                Map.of("numbers", List.of(1, 2.5, "three")),
+                new Declared(value, List.of(value), new Envelope<>(value)),
+                new Untyped(value, Map.of("one", value), List.of(value)),
+                new Bounded<>(value),
+                new WithoutId<>(value, List.of(value)),
+                new WithIdBeside<>("one", value),
+                new Unwrapped<>(value),
+                new Envelope<>(new Existing.One("one")),
+                new Envelope<>(new ByClass.One(1)),
+                new Envelope<>(new Cheque()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("payloadsThatNeedNoFurtherId")
+    void otherPayloadsAreWrittenAsByThePlainMapper(Object payload) throws Exception {
+        assertThat(json(payload)).isEqualTo(PLAIN.writeValueAsString(payload));
+    }
+
+    @Test
+    void aListenerWithATypeOfItsOwnIgnoresTheId() throws Exception {
+        record OwnCard(String number) {}
+
+        assertThat(codec.read(
+                        codec.write(new Envelope<>(new Card("17"))),
+                        TYPES.constructParametricType(Envelope.class, OwnCard.class)))
+                .isEqualTo(new Envelope<>(new OwnCard("17")));
+    }
+
+    private String json(Object payload) throws Exception {
+        return new String(codec.write(payload), UTF_8);
+    }
+
+    /** A payload, with the type that its listener declares. */
+    record Held(Object value, JavaType type) {
+
+        List<Held> inEveryHolder() {
+            Page<Object> page = new Page<>();
+            page.items = List.of(value);
+            Extras<Object> extras = new Extras<>();
+            extras.put("one", value);
+            Bag<Object> bag = new Bag<>();
+            bag.add(value);
+            Object[] array = (Object[]) Array.newInstance(type.getRawClass(), 1);
+            array[0] = value;
+            return List.of(
+                    in(Envelope.class, new Envelope<>(value)),
+                    in(Page.class, page),
+                    in(Extras.class, extras),
+                    in(Bag.class, bag),
+                    in(Box.class, new Box<>(value)),
+                    in(Result.class, new Result.Ok<>(value)),
+                    in(List.class, List.of(value)),
+                    in(Set.class, Set.of(value)),
+                    in(Optional.class, Optional.of(value)),
+                    new Held(array, TYPES.constructArrayType(type)),
+                    new Held(
+                            Map.of("one", value),
+                            TYPES.constructMapType(Map.class, TYPES.constructType(String.class), type)));
+        }
+
+        private Held in(Class<?> holder, Object held) {
+            return new Held(held, TYPES.constructParametricType(holder, type));
+        }
+    }
+
+    // ---- holders
+
+    record Envelope<T>(T body) {}
+
+    record Pair<A, B>(A first, B second) {}
+
+    record Box<T>(@JsonValue T content) {
+        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+        Box {}
+    }
+
+    static class Page<T> {
+        public List<? extends T> items;
+    }
+
+    static class Extras<T> {
+        private final Map<String, T> values = new HashMap<>();
+
+        @JsonAnySetter
+        void put(String name, T value) {
+            values.put(name, value);
+        }
+
+        @JsonAnyGetter
+        Map<String, T> all() {
+            return values;
+        }
+    }
+
+    static class Bag<T> extends ArrayList<T> {
+        private static final long serialVersionUID = 1L;
+    }
+
+    @JsonTypeInfo(use = Id.NAME, property = "outcome")
+    sealed interface Result<T> {
+        record Ok<T>(T value) implements Result<T> {}
+    }
+
+    record Declared(InObject one, List<InObject> several, Envelope<InObject> envelope) {}
+
+    record Untyped(Object one, Map<String, Object> byName, List<?> several) {}
+
+    record Bounded<T extends InObject>(T body) {}
+
+    record WithoutId<T>(
+            @JsonTypeInfo(use = Id.NONE) T one,
+            @JsonTypeInfo(use = Id.NONE) List<T> several) {}
+
+    record WithIdBeside<T>(
+            String kind,
+
+            @JsonTypeInfo(use = Id.NAME, include = As.EXTERNAL_PROPERTY, property = "kind")
+            T body) {}
+
+    record Unwrapped<T>(@JsonUnwrapped T body) {}
+
+    // ---- alternatives
+
+    record Plain(int number) {}
+
+    @JsonTypeInfo(use = Id.NAME)
+    @JsonTypeName("plain")
+    interface PlainMixIn {}
+
+    @JsonTypeInfo(use = Id.NAME, property = "type")
+    @JsonSubTypes({
+        @JsonSubTypes.Type(value = Card.class, name = "card"),
+        @JsonSubTypes.Type(value = Cash.class, name = "cash"),
+        @JsonSubTypes.Type(value = Coins.class, name = "coins"),
+        @JsonSubTypes.Type(value = Voucher.class, name = "voucher")
+    })
+    interface Payment {}
+
+    record Card(String number) implements Payment {}
+
+    enum Cash implements Payment {
+        EURO
+    }
+
+    record Coins(@JsonValue List<Integer> values) implements Payment {
+        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+        Coins {}
+    }
+
+    @JsonSerialize(using = VoucherWriter.class)
+    record Voucher(String code) implements Payment {}
+
+    static class VoucherWriter extends ValueSerializer<Voucher> {
+
+        @Override
+        public void serialize(Voucher voucher, JsonGenerator json, SerializationContext context) {
+            json.writeStartObject().writeStringProperty("code", voucher.code()).writeEndObject();
+        }
+
+        @Override
+        public void serializeWithType(
+                Voucher voucher, JsonGenerator json, SerializationContext context, TypeSerializer ids) {
+            var id = ids.writeTypePrefix(json, context, ids.typeId(voucher, JsonToken.START_OBJECT));
+            json.writeStringProperty("code", voucher.code());
+            ids.writeTypeSuffix(json, context, id);
+        }
+    }
+
+    @JsonSerialize(using = ChequeWriter.class)
+    record Cheque() implements Payment {}
+
+    static class ChequeWriter extends ValueSerializer<Cheque> {
+
+        @Override
+        public void serialize(Cheque cheque, JsonGenerator json, SerializationContext context) {
+            json.writeStartObject().writeStringProperty("type", "cheque").writeEndObject();
+        }
+    }
+
+    @JsonTypeInfo(use = Id.NAME, include = As.WRAPPER_OBJECT)
+    sealed interface InObject {
+        @JsonTypeName("one")
+        record One(int number) implements InObject {}
+    }
+
+    @JsonTypeInfo(use = Id.SIMPLE_NAME, include = As.WRAPPER_ARRAY)
+    sealed interface InArray {
+        record One(int number) implements InArray {}
+    }
+
+    @JsonTypeInfo(use = Id.NAME, include = As.EXTERNAL_PROPERTY)
+    sealed interface External {
+        record One(int number) implements External {}
+    }
+
+    @JsonTypeInfo(use = Id.NAME, include = As.EXISTING_PROPERTY, property = "kind", visible = true)
+    sealed interface Existing {
+        @JsonTypeName("one")
+        record One(String kind) implements Existing {}
+    }
+
+    @JsonTypeInfo(use = Id.DEDUCTION)
+    @JsonSubTypes({@JsonSubTypes.Type(Deduced.One.class), @JsonSubTypes.Type(Deduced.Two.class)})
+    interface Deduced {
+        record One(int one) implements Deduced {}
+
+        record Two(int two) implements Deduced {}
+    }
+
+    record Undeclared(int two) implements Deduced {}
+
+    /** Has the id as a property of its own too, with two names for one class. */
+    @JsonTypeInfo(use = Id.NAME, property = "kind", visible = true)
+    @JsonSubTypes(
+            @JsonSubTypes.Type(
+                    value = Visible.One.class,
+                    names = {"first", "second"}))
+    interface Visible {
+        record One(String kind, int number) implements Visible {}
+    }
+
+    @JsonTypeInfo(use = Id.CLASS, defaultImpl = ByClass.One.class)
+    interface ByClass {
+        record One(int number) implements ByClass {}
+    }
+}
