@@ -4,8 +4,8 @@ import io.coordination.ProcessId;
 import java.util.Set;
 
 /**
- * Records which messages a subscriber has handled, together with their effects. So each message is handled once, even if the process
- * is killed and started again.
+ * Records which messages a subscriber has handled, together with their effects. So one node handles each message once, even if its process
+ * is killed and started again. Other nodes handle the message too.
  *
  * <p>Threads: any, for different senders at once. Blocking: may. Failure: an exception leaves neither the record nor the effect.
  * Order: the messages of one sender come one after another, with rising numbers. Time: none is kept.

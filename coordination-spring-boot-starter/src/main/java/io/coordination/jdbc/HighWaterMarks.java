@@ -68,6 +68,15 @@ final class HighWaterMarks {
         return transaction.runInside(statements);
     }
 
+    /** Runs statements each of which is committed at once. */
+    <T> T runOutside(Function<JdbcTemplate, T> statements) {
+        return transaction.runOutside(statements);
+    }
+
+    String table() {
+        return layout.table();
+    }
+
     /**
      * Stores a number, unless the stored one does not allow it.
      *
@@ -115,7 +124,7 @@ final class HighWaterMarks {
         return run(jdbc -> mark(jdbc, key, number).stored(jdbc, "").contains(number));
     }
 
-    private TableFormat format(JdbcTemplate jdbc) {
+    TableFormat format(JdbcTemplate jdbc) {
         TableFormat known = format;
         if (known == null) {
             known = TableFormat.of(jdbc, layout.table(), layout.application());

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
@@ -27,9 +28,20 @@ import org.springframework.transaction.support.TransactionTemplate;
  * <p>The record belongs to a node id: the next process of the node continues with it. While an earlier one still
  * handles a message, the later one waits for that transaction.
  *
+ * <p>So each node id handles each message once. Several instances on one database each handle it, and so does a replacement under a new node id.
+ *
+ * <p>{@link InboxCleanup} deletes the rows of receivers and senders that have been gone for seven days; that can take up to fourteen. It keeps the times in further rows
+ * of the table, with the receiver {@code coordination-last-use}. The starter runs it for each bean of this class. Rows that only releases 0.1 and 0.2 have used stay.
+ *
  * <p>Threads: any. Blocking: as long as the handler runs. Each message that is being handled has a connection.
  */
 public final class JdbcInbox implements Inbox {
+
+    /** Bounds the memory if no cleanup takes the used rows. */
+    private static final int MAXIMUM_USED_ROWS = 10_000;
+
+    /** A row that this inbox has used, with the texts of its key. */
+    record UsedRow(List<String> key, ProcessId sender) {}
 
     private final InboxTable table;
     private final PlatformTransactionManager transactions;
@@ -37,6 +49,8 @@ public final class JdbcInbox implements Inbox {
 
     /** One for each data source. */
     private final List<HighWaterMarks> numbers;
+
+    private final Set<UsedRow> usedRows = ConcurrentHashMap.newKeySet();
 
     /**
      * An inbox with its table under the default name, {@value InboxTable#DEFAULT_NAME}.
@@ -93,6 +107,9 @@ public final class JdbcInbox implements Inbox {
                 }
                 return isNew;
             });
+            if (usedRows.size() < MAXIMUM_USED_ROWS) {
+                usedRows.add(new UsedRow(key, message.sender()));
+            }
             return Objects.requireNonNull(handled);
         } catch (HandlingFailedException e) {
             throw e.failure;
@@ -101,9 +118,15 @@ public final class JdbcInbox implements Inbox {
 
     @Override
     public void forget(ProcessId sender) {
-        String sql = "delete from " + table.name() + " where receiver = ? and sender = ?";
+        String find = "select id from " + table.name() + " where receiver = ? and sender = ? order by id";
+        // By id: a delete that scans the table would wait for the rows of all running handlers in MariaDB and MySQL
+        String delete = "delete from " + table.name() + " where id = ?";
         transaction()
-                .executeWithoutResult(status -> inTransaction(jdbc -> jdbc.update(sql, receiver, sender.toString())));
+                .executeWithoutResult(status -> inTransaction(jdbc -> {
+                    List<String> ids = jdbc.queryForList(find, String.class, receiver, sender.toString());
+                    ids.forEach(id -> jdbc.update(delete, id));
+                    return ids;
+                }));
     }
 
     @Override
@@ -112,6 +135,19 @@ public final class JdbcInbox implements Inbox {
         List<String> senders =
                 transaction().execute(status -> inTransaction(jdbc -> jdbc.queryForList(sql, String.class, receiver)));
         return Objects.requireNonNull(senders).stream().map(ProcessId::parse).collect(Collectors.toSet());
+    }
+
+    String receiver() {
+        return receiver;
+    }
+
+    List<HighWaterMarks> numbers() {
+        return numbers;
+    }
+
+    /** The cleanup removes the rows that it has seen. */
+    Set<UsedRow> usedRows() {
+        return usedRows;
     }
 
     private <T> T inTransaction(Function<JdbcTemplate, T> statement) {

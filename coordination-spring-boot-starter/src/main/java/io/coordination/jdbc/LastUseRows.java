@@ -1,0 +1,174 @@
+package io.coordination.jdbc;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/**
+ * Keeps, for rows of the inbox, when they were last needed. Each time is a further row in the same table, so that applications need no migration:
+ *
+ * <ul>
+ *   <li>{@code id}: the cluster and the inbox row, with a first letter that no digest has;
+ *   <li>{@code receiver}: {@value #RECEIVER}, so that no release takes the row for its own;
+ *   <li>{@code subscriber}: the id of the inbox row;
+ *   <li>{@code sender}: the kind of the sender, a slash, and the number that the inbox row had;
+ *   <li>{@code last_number}: the time of the database.
+ * </ul>
+ *
+ * <p>Each write changes one row by its id, and is committed alone.
+ */
+final class LastUseRows {
+
+    private static final String RECEIVER = "coordination-last-use";
+    private static final int SCOPE_DIGITS = 23;
+    private static final int ROW_DIGITS = 39;
+    private static final int PAGE = 200;
+
+    /** The kinds of senders. The names are stored. */
+    enum Kind {
+        /** A process with messages in its memory. They end with it. */
+        PROCESS,
+
+        /** Any other sender, such as the outbox or a durable topic. */
+        STORE
+    }
+
+    /** A row of the inbox, with its texts as the table has them. */
+    record InboxRow(String id, String receiver, String sender, long number) {}
+
+    /**
+     * The last use of an inbox row.
+     *
+     * @param number that the inbox row had then
+     * @param row as it is now; null if it was deleted
+     */
+    record LastUse(
+            String id,
+            long time,
+            Kind kind,
+            long number,
+            @Nullable InboxRow row) {}
+
+    private final HighWaterMarks inbox;
+    private final String table;
+
+    /** The ids of this cluster begin with this and a 5, which is between 0 and 9 in every collation. */
+    private final String scope;
+
+    private volatile @Nullable TableFormat format;
+
+    LastUseRows(HighWaterMarks inbox, String application, String cluster) {
+        this.inbox = inbox;
+        this.table = inbox.table();
+        this.scope = "u" + TableFormat.digest(List.of(application, cluster)).substring(0, SCOPE_DIGITS);
+    }
+
+    /** Null if the table is missing, or if we cannot read the clock of this database. The other methods must not be called then. */
+    @Nullable
+    TableFormat format() {
+        if (format == null && inbox.runOutside(this::isUsable)) {
+            format = inbox.runOutside(inbox::format);
+        }
+        return format;
+    }
+
+    /** Asks the catalog, because servers and drivers log a statement that fails. */
+    private boolean isUsable(JdbcTemplate jdbc) {
+        return !(Dialect.of(jdbc) instanceof OtherDialect) && Boolean.TRUE.equals(jdbc.execute(this::hasTable));
+    }
+
+    private boolean hasTable(Connection connection) throws SQLException {
+        int dot = table.indexOf('.');
+        String name = table.substring(dot + 1);
+        // In MariaDB and MySQL the part before the dot is the catalog
+        String catalog = dot < 0 ? connection.getCatalog() : null;
+        for (String stored : List.of(name, name.toLowerCase(Locale.ROOT), name.toUpperCase(Locale.ROOT))) {
+            try (ResultSet tables = connection.getMetaData().getTables(catalog, null, stored, null)) {
+                if (tables.next()) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Records that an inbox row is needed now. Returns false if there is no such row. */
+    boolean record(String rowId, Kind kind) {
+        String id = scope + 5 + rowId.substring(0, ROW_DIGITS);
+        return inbox.runOutside(jdbc -> {
+            List<Long> numbers = jdbc.query(
+                    "select last_number from " + table + " where id = ?", (row, index) -> row.getLong(1), rowId);
+            if (numbers.isEmpty()) {
+                return false;
+            }
+            String now = Dialect.of(jdbc).now();
+            String state = kind + "/" + numbers.get(0);
+            // The time always rises, because some drivers do not count a row that stays as it is
+            String update = "update " + table + " set sender = ?, last_number = greatest(last_number + 1, " + now
+                    + ") where id = ?";
+            String insert = "insert into " + table + " (id, receiver, subscriber, sender, last_number)"
+                    + " values (?, ?, ?, ?, " + now + ")";
+            return jdbc.update(update, state, id) == 1 || jdbc.update(insert, id, RECEIVER, rowId, state) == 1;
+        });
+    }
+
+    void forEachOf(String receiver, Consumer<LastUse> action) {
+        forEach(new Sql("r.receiver = ?", receiver), action);
+    }
+
+    void forEachOlderThan(Duration age, Consumer<LastUse> action) {
+        String now = inbox.runOutside(Dialect::of).now();
+        forEach(new Sql("u.last_number < " + now + " - ?", Sql.micros(age)), action);
+    }
+
+    /** Reads in pages, without locks. */
+    private void forEach(Sql condition, Consumer<LastUse> action) {
+        for (String after = scope + 0; ; ) {
+            Sql select = new Sql(
+                            "select u.id, u.last_number, u.sender, r.id, r.receiver, r.sender, r.last_number from "
+                                    + table + " u left join " + table
+                                    + " r on r.id = u.subscriber where u.id > ? and u.id < ? and ",
+                            after,
+                            scope + 9)
+                    .add(condition)
+                    .add(" order by u.id limit " + PAGE);
+            List<LastUse> page =
+                    inbox.runOutside(jdbc -> jdbc.query(select.text(), (row, index) -> read(row), select.values()));
+            page.forEach(action);
+            if (page.size() < PAGE) {
+                return;
+            }
+            after = page.get(PAGE - 1).id();
+        }
+    }
+
+    private static LastUse read(ResultSet row) throws SQLException {
+        String[] state = row.getString(3).split("/", 2);
+        String rowId = row.getString(4);
+        return new LastUse(
+                row.getString(1),
+                row.getLong(2),
+                Kind.valueOf(state[0]),
+                Long.parseLong(state[1]),
+                rowId == null ? null : new InboxRow(rowId, row.getString(5), row.getString(6), row.getLong(7)));
+    }
+
+    /** Deletes a last use and its inbox row. The inbox row stays if either has changed since it was read. */
+    void delete(LastUse use) {
+        InboxRow row = use.row();
+        if (delete(use.id(), use.time()) && row != null) {
+            boolean unused = delete(row.id(), row.number());
+        }
+    }
+
+    private boolean delete(String id, long number) {
+        return inbox.runOutside(
+                jdbc -> jdbc.update("delete from " + table + " where id = ? and last_number = ?", id, number) == 1);
+    }
+}

@@ -1,0 +1,258 @@
+package io.coordination.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.ProcessId;
+import io.coordination.causal.MessageId;
+import io.coordination.causal.Outbox;
+import io.coordination.channel.Body;
+import io.coordination.channel.Member;
+import io.coordination.channel.MemberState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+
+@Timeout(120)
+@ParameterizedClass
+@EnumSource(RealDatabase.class)
+class InboxCleanupTests {
+
+    private static final AtomicInteger NUMBERS = new AtomicInteger();
+    private static final ProcessId PUBLISHER = new ProcessId("publisher", 17);
+    private static final ProcessId TOPIC = new ProcessId("topic-1a2b", 1);
+
+    private final DataSource data;
+    private final JdbcTemplate jdbc;
+    private final String table = "swept_inbox_" + NUMBERS.incrementAndGet();
+    private final Outbox outbox;
+
+    InboxCleanupTests(RealDatabase database) {
+        data = database.dataSource();
+        jdbc = new JdbcTemplate(data);
+        String letters = table + "_outbox";
+        RealDatabase.run(data, InboxTable.SCRIPT, sql -> sql.replace(InboxTable.DEFAULT_NAME, table));
+        RealDatabase.run(data, OutboxTable.SCRIPT, sql -> sql.replace(OutboxTable.DEFAULT_NAME, letters));
+        outbox = new JdbcOutbox(data, new OutboxTable(letters, "shop"));
+    }
+
+    @Test
+    void theRowsOfADepartedReceiverGoAfterSevenDays() throws Exception {
+        new Instance("old").linkedTo(PUBLISHER).handles(PUBLISHER, 1).handles(TOPIC, 1);
+        Instance successor = new Instance("new");
+
+        successor.sweepsAfter(6);
+        assertThat(rows()).containsExactly("old publisher/17", "old topic-1a2b/1");
+
+        successor.sweepsAfter(2);
+        assertThat(jdbc.queryForList("select id from " + table)).isEmpty();
+    }
+
+    @Test
+    void aRunningReceiverKeepsTheRowOfAnIdleTopicAndLosesThatOfAnEndedProcess() throws Exception {
+        new Instance("a").linkedTo(PUBLISHER).handles(PUBLISHER, 1).handles(TOPIC, 1);
+        Instance restarted = new Instance("a");
+
+        for (int week = 0; week < 3; week++) {
+            restarted.sweepsAfter(8);
+            new Instance("unlinked").sweepsAfter(1);
+        }
+
+        assertThat(rows()).containsExactly("a topic-1a2b/1");
+    }
+
+    @Test
+    void aReceiverThatComesBackLateKeepsItsRowsFromItsStartOn() throws Exception {
+        new Instance("a").handles(TOPIC, 1);
+        pass(30);
+
+        new Instance("a").cleanup.keepOwnRows();
+        new Instance("b").sweepsAfter(0);
+
+        assertThat(rows()).containsExactly("a topic-1a2b/1");
+    }
+
+    @Test
+    void theRowOfARunningSenderStays() throws Exception {
+        new Instance("a").linkedTo(PUBLISHER).handles(PUBLISHER, 1).sweepsAfter(8);
+
+        assertThat(rows()).containsExactly("a publisher/17");
+    }
+
+    @Test
+    void aRowStaysWhileTheOutboxHasMessagesOfItsSender() throws Exception {
+        ProcessId durable = new ProcessId("publisher", 17 | 1L << 62);
+        Outbox.Row message = outbox.add(PUBLISHER, "sales", Body.of(new byte[1]));
+        outbox.claim(List.of(message), PUBLISHER, List.of(new MessageId(durable, 1)));
+        new Instance("old").linkedTo(PUBLISHER).handles(durable, 1);
+        Instance successor = new Instance("new");
+
+        pass(8);
+        successor.cleanup.sweep(null);
+        successor.sweepsAfter(0);
+        assertThat(rows()).hasSize(1);
+
+        outbox.remove(List.of(message.key()));
+        successor.sweepsAfter(8);
+        assertThat(rows()).isEmpty();
+    }
+
+    @Test
+    void rowsOfOlderReleasesAndOfOtherClustersStay() throws Exception {
+        olderRelease("a", PUBLISHER, 1);
+        new Instance("a", "staging").handles(TOPIC, 1);
+        new Instance("a").handles(new ProcessId("topic-3c4d", 1), 1);
+
+        new Instance("b").sweepsAfter(100);
+
+        assertThat(rows()).containsExactly("a publisher/17", "a topic-1a2b/1");
+    }
+
+    @Test
+    void aNodeThatWentBackToAnOlderReleaseKeepsItsRowsWhileItIsLinked() throws Exception {
+        new Instance("a").linkedTo(PUBLISHER).handles(PUBLISHER, 1).handles(TOPIC, 1);
+
+        new Instance("b").linkedTo(new ProcessId("a", 2)).sweepsAfter(8);
+        assertThat(rows()).containsExactly("a publisher/17", "a topic-1a2b/1");
+
+        new Instance("unlinked").sweepsAfter(1);
+        assertThat(rows()).containsExactly("a topic-1a2b/1");
+    }
+
+    @Test
+    void aRowStaysWhileAnOlderReleaseRaisesIt() throws Exception {
+        new Instance("a").linkedTo(PUBLISHER).handles(PUBLISHER, 1);
+        Instance unlinked = new Instance("b");
+
+        olderRelease("a", PUBLISHER, 2);
+        unlinked.sweepsAfter(8);
+        assertThat(rows()).hasSize(1);
+
+        unlinked.sweepsAfter(8);
+        assertThat(rows()).isEmpty();
+    }
+
+    @Test
+    void aRowStaysIfItWasUsedAfterTheSweepHasReadIt() throws Exception {
+        ProcessId other = new ProcessId("topic-3c4d", 1);
+        Instance back = new Instance("a").handles(TOPIC, 1).handles(other, 1);
+        pass(8);
+        LastUseRows uses = new LastUseRows(back.inbox.numbers().get(0), "shop", "production");
+        List<LastUseRows.LastUse> read = new ArrayList<>();
+        uses.forEachOlderThan(Duration.ofDays(7), read::add);
+
+        olderRelease("a", TOPIC, 2);
+        new Instance("a").handles(other, 1);
+        read.forEach(uses::delete);
+
+        assertThat(read).hasSize(2);
+        assertThat(rows()).hasSize(2);
+    }
+
+    @Test
+    void theTimesAreHiddenFromReceiversAndOutliveNoRow() throws Exception {
+        Instance instance = new Instance("a").handles(TOPIC, 1);
+        assertThat(instance.inbox.senders()).containsExactly(TOPIC);
+
+        instance.inbox.forget(TOPIC);
+        instance.sweepsAfter(8);
+
+        assertThat(jdbc.queryForList("select id from " + table)).isEmpty();
+    }
+
+    @Test
+    void aSweepGoesThroughAllPages() throws Exception {
+        Instance old = new Instance("old");
+        for (int sender = 0; sender < 210; sender++) {
+            old.handles(new ProcessId("topic-1a2b", sender), 1);
+        }
+
+        new Instance("new").sweepsAfter(8);
+
+        assertThat(rows()).isEmpty();
+    }
+
+    @Test
+    void aRunningHandlerDelaysNeitherASweepNorForgetting() throws Exception {
+        new Instance("old").handles(TOPIC, 1);
+        Instance busy = new Instance("new").handles(PUBLISHER, 1).handles(TOPIC, 1);
+
+        busy.inbox.handleOnce(
+                "board",
+                new MessageId(TOPIC, 2),
+                () -> CompletableFuture.runAsync(() -> {
+                            busy.sweepsAfter(8);
+                            busy.inbox.forget(PUBLISHER);
+                        })
+                        .get());
+
+        assertThat(rows()).containsExactly("new topic-1a2b/1");
+    }
+
+    @Test
+    void nothingHappensWithoutTheTable() {
+        jdbc.execute("drop table " + table);
+
+        new Instance("a").cleanup.sweep(outbox);
+    }
+
+    private List<String> rows() {
+        return jdbc.queryForList(
+                "select concat(receiver, ' ', sender) from " + table + " where subscriber = 'board' order by 1",
+                String.class);
+    }
+
+    private void pass(int days) {
+        for (String id : jdbc.queryForList("select id from " + table + " where subscriber <> 'board'", String.class)) {
+            jdbc.update(
+                    "update " + table + " set last_number = last_number - ? where id = ?",
+                    Sql.micros(Duration.ofDays(days)),
+                    id);
+        }
+    }
+
+    /** Writes the same rows, and records no use. */
+    private void olderRelease(String receiver, ProcessId sender, long number) throws Exception {
+        new Instance(receiver).inbox.handleOnce("board", new MessageId(sender, number), () -> {});
+    }
+
+    private final class Instance {
+
+        final List<Member> members = new ArrayList<>();
+        final JdbcInbox inbox;
+        final InboxCleanup cleanup;
+
+        Instance(String node) {
+            this(node, "production");
+        }
+
+        Instance(String node, String cluster) {
+            inbox = new JdbcInbox(data, new JdbcTransactionManager(data), node, new InboxTable(table));
+            cleanup = new InboxCleanup(inbox, "shop", cluster, new ProcessId(node, 1), () -> members);
+        }
+
+        Instance linkedTo(ProcessId other) {
+            members.add(new Member(other.nodeId(), other, MemberState.UP, null, null, null, null, null));
+            return this;
+        }
+
+        Instance handles(ProcessId sender, long number) throws Exception {
+            inbox.handleOnce("board", new MessageId(sender, number), () -> {});
+            cleanup.recordNewRows();
+            return this;
+        }
+
+        void sweepsAfter(int days) {
+            pass(days);
+            cleanup.sweep(outbox);
+        }
+    }
+}
