@@ -1,0 +1,170 @@
+package io.coordination.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coordination.ProcessId;
+import io.coordination.causal.MessageId;
+import io.coordination.lock.AcquireAnswer;
+import io.coordination.lock.FencingToken;
+import io.coordination.lock.Holder;
+import io.coordination.lock.LeaseRequest;
+import io.coordination.lock.RenewAnswer;
+import io.coordination.lock.Resource;
+import io.coordination.lock.StaleTokenException;
+import io.coordination.lock.Ticket;
+import io.coordination.state.StoredState;
+import io.coordination.time.Moment;
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.jdbc.datasource.SimpleDriverDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+
+/** Settings with which a driver counts only the rows that have changed, or does not count the rows of a batch. */
+@ParameterizedClass
+@CsvSource({
+    "MARIADB, useAffectedRows=true",
+    "MARIADB, useBulkStmts=true&useServerPrepStmts=true",
+    "POSTGRESQL, reWriteBatchedInserts=true"
+})
+class UpdateCountsTests {
+
+    private final String name = UUID.randomUUID().toString();
+    private final Resource seat = Resource.of("seat", name);
+    private final DataSource data;
+
+    UpdateCountsTests(RealDatabase database, String settings) throws SQLException {
+        try (Connection usual = database.dataSource().getConnection()) {
+            String address = usual.getMetaData().getURL().split("\\?", 2)[0];
+            Driver driver =
+                    database == RealDatabase.MARIADB ? new org.mariadb.jdbc.Driver() : new org.postgresql.Driver();
+            data = new SimpleDriverDataSource(
+                    driver, address + "?" + settings, usual.getMetaData().getUserName(), "");
+        }
+    }
+
+    @Test
+    void aHolderWritesTwiceUnderOneToken() {
+        JdbcFencingGuard guard = new JdbcFencingGuard(data);
+        for (int i = 0; i < 2; i++) {
+            Place.transaction(data).executeWithoutResult(status -> guard.check(seat, new FencingToken(9)));
+        }
+        assertThatThrownBy(() ->
+                        Place.transaction(data).executeWithoutResult(status -> guard.check(seat, new FencingToken(8))))
+                .isInstanceOf(StaleTokenException.class);
+    }
+
+    @Test
+    void aLeaseThatIsLongEnoughAlreadyIsHeldAllTheSame() throws SQLException {
+        JdbcLeaseStore store = leases();
+        store.acquire(request("a", 1, 1_000));
+
+        assertThat(store.renew(request("a", 1, 100))).isInstanceOf(RenewAnswer.Renewed.class);
+        assertThat(store.acquire(request("a", 1, 100))).isInstanceOf(AcquireAnswer.Granted.class);
+    }
+
+    @Test
+    void onlyTheHolderPassesALeaseOn() throws Exception {
+        JdbcLeaseStore store = leases();
+        store.acquire(request("a", 1, 100));
+
+        assertThat(store.reacquire(request("a", 1, 100).ticket(), request("a", 2, 100)))
+                .isNotNull();
+        assertThat(store.reacquire(request("a", 1, 100).ticket(), request("a", 3, 100)))
+                .isNull();
+    }
+
+    @Test
+    void aReleaseHandsOverAlsoAfterAWaiterGaveUpAndMayBeRepeated() throws Exception {
+        JdbcLeaseStore store = leases();
+        LeaseRequest holder = request("a", 1, 100);
+        LeaseRequest impatient = request("b", 2, 100);
+        LeaseRequest next = request("c", 3, 100);
+        for (LeaseRequest request : List.of(holder, impatient, next)) {
+            store.acquire(request);
+        }
+
+        for (LeaseRequest request : List.of(impatient, impatient, holder, holder)) {
+            store.release(seat, request.ticket());
+        }
+
+        assertThat(store.acquire(next)).isInstanceOf(AcquireAnswer.Granted.class);
+        assertThat(store.acquire(request("a", 4, 100))).isInstanceOf(AcquireAnswer.Busy.class);
+    }
+
+    @Test
+    void aStateIsReplacedOnlyByTheWriterThatKnowsItsStamp() {
+        RealDatabase.run(data, StateTable.SCRIPT, sql -> sql);
+        JdbcStateStore states = new JdbcStateStore(data);
+
+        assertThat(states.replace("order", name, "", state("first"))).isTrue();
+        assertThat(states.replace("order", name, "", state("first"))).isFalse();
+        assertThat(states.replace("order", name, "first", state("second"))).isTrue();
+        assertThat(states.replace("order", name, "first", state("second"))).isFalse();
+    }
+
+    @Test
+    void theInboxTakesEachNumberOnce() throws Exception {
+        JdbcInbox inbox = new JdbcInbox(data, new JdbcTransactionManager(data), name);
+        ProcessId sender = new ProcessId("b", 1);
+
+        for (long number = 1; number <= 2; number++) {
+            assertThat(inbox.handleOnce("board", new MessageId(sender, number), () -> {}))
+                    .isTrue();
+            assertThat(inbox.handleOnce("board", new MessageId(sender, number), () -> {}))
+                    .isFalse();
+            assertThat(inbox.handleOnce("board", new MessageId(sender, 1), () -> {}))
+                    .isFalse();
+        }
+    }
+
+    @Test
+    void theCleanupRenewsAndDeletesARowOfTheInbox() throws Exception {
+        JdbcInbox inbox = new JdbcInbox(data, new JdbcTransactionManager(data), name);
+        inbox.handleOnce("board", new MessageId(new ProcessId("b", 1), 1), () -> {});
+        InboxCleanup cleanup = new InboxCleanup(inbox, name, name, new ProcessId(name, 1), List::of);
+        cleanup.recordNewRows();
+        cleanup.keepOwnRows();
+
+        LastUseRows uses = new LastUseRows(inbox.numbers().get(0), name, name);
+        uses.forEachOf(name, uses::delete);
+
+        assertThat(inbox.senders()).isEmpty();
+    }
+
+    @Test
+    void aProcessThatRegistersAgainIsListedOnce() {
+        JdbcRegistry registry = new JdbcRegistry(data, StoppedClock.newTable(data), "shop", Duration.ofSeconds(30));
+        for (int i = 0; i < 2; i++) {
+            registry.put("1a", new ProcessId("a", 1), "", Duration.ofMinutes(1));
+        }
+
+        assertThat(registry.list()).hasSize(1);
+    }
+
+    private JdbcLeaseStore leases() {
+        return new JdbcLeaseStore(data, StoppedClock.newTable(data), Duration.ofSeconds(30), null);
+    }
+
+    private static StoredState state(String stamp) {
+        return new StoredState("PAID", 1, 0, "pay", stamp, "", null);
+    }
+
+    private LeaseRequest request(String node, long ticket, int seconds) {
+        ProcessId self = new ProcessId(node, 1);
+        return new LeaseRequest(
+                seat,
+                new Ticket(1_700_000_000_000_000L + ticket, self),
+                Duration.ofSeconds(seconds),
+                new Holder(self, "test"),
+                new Moment(0, 0));
+    }
+}
