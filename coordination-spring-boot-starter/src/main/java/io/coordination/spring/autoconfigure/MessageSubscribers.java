@@ -74,6 +74,13 @@ final class MessageSubscribers implements SubscriberRegistry {
         return !subscribers.isEmpty();
     }
 
+    /** Complete only after the start. */
+    List<Subscriber<?>> withInbox() {
+        return subscribers.stream()
+                .filter(each -> each.options().inbox() != null)
+                .toList();
+    }
+
     /** @param isApart whether there are other instances, and no links to them */
     void start(boolean isApart, @Nullable PayloadCodec codec) {
         beans.orderedStream().forEach(this::addBean);
