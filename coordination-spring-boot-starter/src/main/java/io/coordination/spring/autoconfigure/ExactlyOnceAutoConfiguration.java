@@ -1,0 +1,77 @@
+package io.coordination.spring.autoconfigure;
+
+import io.coordination.causal.Inbox;
+import io.coordination.causal.Outbox;
+import io.coordination.causal.Subscriber;
+import io.coordination.channel.Channel;
+import io.coordination.channel.Member;
+import io.coordination.jdbc.InboxCleanup;
+import io.coordination.jdbc.JdbcInbox;
+import java.util.List;
+import java.util.Objects;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** The warnings about {@code exactlyOnce} listeners, and the cleanup of their inbox. Both also apply if the application defines its own {@link JdbcInbox}. */
+@AutoConfiguration(after = {CoordinationMessagesAutoConfiguration.class, JdbcInboxAutoConfiguration.class})
+@ConditionalOnClass({JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class})
+@ConditionalOnBean({Inbox.class, MessageSubscribers.class})
+public final class ExactlyOnceAutoConfiguration {
+
+    @Bean(destroyMethod = "")
+    InboxSweeper coordinationInboxSweeper(
+            ObjectProvider<Inbox> inboxes,
+            ObjectProvider<Outbox> outbox,
+            ObjectProvider<Channel> channel,
+            CoordinationProperties properties,
+            Environment environment,
+            OwnProcess own) {
+        String application = Objects.requireNonNullElseGet(
+                properties.jdbc().application(), () -> environment.getProperty("spring.application.name", ""));
+        return new InboxSweeper(
+                () -> inboxes.stream()
+                        .filter(JdbcInbox.class::isInstance)
+                        .map(inbox -> new InboxCleanup(
+                                (JdbcInbox) inbox, application, own.cluster(), own.id(), () -> members(channel)))
+                        .toList(),
+                outbox::getIfUnique,
+                own.time(),
+                own.scheduler());
+    }
+
+    /** Starts after the messages: then all listeners are known, and this instance has joined the others. */
+    @Bean
+    CoordinationLifecycle coordinationExactlyOnceLifecycle(
+            MessageSubscribers subscribers,
+            InboxSweeper sweeper,
+            ObjectProvider<Channel> channel,
+            ObjectProvider<TableInitializer> tables,
+            CoordinationProperties properties,
+            ApplicationContext context) {
+        return new CoordinationLifecycle(Phases.MESSAGES + 1, context).onFirstStart(() -> {
+            List<Subscriber<?>> listeners = subscribers.withInbox();
+            ExactlyOnceWarnings warnings = new ExactlyOnceWarnings(
+                    properties, members(channel), () -> tables.stream().allMatch(TableInitializer::isEmbeddedDatabase));
+            listeners.forEach(warnings::warnOf);
+            sweeper.start(listeners.size());
+        });
+    }
+
+    /** Ends after the messages, as listeners use the inbox until then. */
+    @Bean
+    CoordinationLifecycle coordinationInboxSweeperLifecycle(InboxSweeper sweeper, ApplicationContext context) {
+        return new CoordinationLifecycle(Phases.MESSAGES - 1, context).onClose(sweeper::close);
+    }
+
+    private static List<Member> members(ObjectProvider<Channel> channel) {
+        Channel links = channel.getIfUnique();
+        return links == null ? List.of() : links.members();
+    }
+}

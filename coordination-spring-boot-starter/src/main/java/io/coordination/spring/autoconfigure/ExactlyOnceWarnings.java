@@ -1,0 +1,51 @@
+package io.coordination.spring.autoconfigure;
+
+import io.coordination.causal.Publishing;
+import io.coordination.causal.Subscriber;
+import io.coordination.channel.Member;
+import io.coordination.spring.autoconfigure.CoordinationProperties.Store;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Warns of listeners that run once for each node id, if the application has or will have several node ids. Each listener has its own logger, so that users can turn
+ * off the warning for a listener that is meant so.
+ *
+ * @param members the other instances that are known at the start
+ * @param isEmbedded whether the database ends with this process
+ */
+record ExactlyOnceWarnings(CoordinationProperties properties, List<Member> members, BooleanSupplier isEmbedded) {
+
+    private static final String LOGGER = "io.coordination.exactly-once.";
+
+    void warnOf(Subscriber<?> listener) {
+        boolean isDurable = properties.messages().publishing().get(listener.topic()) == Publishing.DURABLE;
+        String reason = reason(isDurable);
+        if (reason != null) {
+            String logger = LOGGER + listener.name();
+            LoggerFactory.getLogger(logger)
+                    .warn(
+                            "The listener \"{}\" has exactlyOnce, which means once for each node id. {} To handle each message once in the"
+                                    + " whole application, use @CausalListener(oncePerApplication = true) instead{}. If every instance must handle"
+                                    + " each message, give each a stable coordination.node-id, and turn this warning off with logging.level.{}=error.",
+                            listener.name(),
+                            reason,
+                            isDurable
+                                    ? ""
+                                    : ", and set coordination.messages.topics." + listener.topic() + ".publish=durable",
+                            logger);
+        }
+    }
+
+    private @Nullable String reason(boolean isDurable) {
+        if (!members.isEmpty()) {
+            return "The other instances, such as " + members.get(0).node() + ", handle the same messages again.";
+        }
+        boolean reachesOthers = properties.effectiveStore() != Store.LOCAL || (isDurable && !isEmbedded.getAsBoolean());
+        return properties.nodeId() == null && reachesOthers
+                ? "The node id is the host name, so a further copy, or a replacement with another host name, handles messages again."
+                : null;
+    }
+}

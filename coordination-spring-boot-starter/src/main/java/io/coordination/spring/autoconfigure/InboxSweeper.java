@@ -1,0 +1,100 @@
+package io.coordination.spring.autoconfigure;
+
+import io.coordination.causal.Outbox;
+import io.coordination.jdbc.InboxCleanup;
+import io.coordination.runtime.Workers;
+import io.coordination.time.Alarm;
+import io.coordination.time.Scheduler;
+import io.coordination.time.TimeSource;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Calls each {@link InboxCleanup} when it is due. Every instance does so, also one without listeners. */
+final class InboxSweeper {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.causal");
+
+    /** A process that is killed so soon after the first use of a row leaves that row for good. */
+    private static final long RECORD_INTERVAL = Duration.ofSeconds(5).toNanos();
+
+    /** After an outage of all instances, the others have so long to come back and keep their rows. */
+    private static final long FIRST_SWEEP = Duration.ofMinutes(5).toNanos();
+
+    private static final long HOUR = Duration.ofHours(1).toNanos();
+    private static final long CLOSE_TIMEOUT_SECONDS = 2;
+
+    private final SingletonSupplier<List<InboxCleanup>> cleanups;
+    private final Supplier<@Nullable Outbox> outbox;
+    private final TimeSource time;
+    private final Executor worker = Workers.onDemand("coordination-sweeper");
+    private final Alarm alarm;
+
+    private volatile boolean hasListeners;
+    private volatile boolean hasKeptOwnRows;
+    private volatile long sweepAt;
+
+    /** @param cleanups called once, and late: an application without listeners may create its inbox lazily */
+    InboxSweeper(
+            Supplier<List<InboxCleanup>> cleanups,
+            Supplier<@Nullable Outbox> outbox,
+            TimeSource time,
+            Scheduler scheduler) {
+        this.cleanups = SingletonSupplier.of(cleanups);
+        this.outbox = outbox;
+        this.time = time;
+        this.alarm = new Alarm(scheduler, () -> {
+            worker.execute(this::run);
+            return Alarm.NEVER;
+        });
+    }
+
+    /** @param listeners how many listeners of this instance use an inbox */
+    void start(int listeners) {
+        hasListeners = listeners > 0;
+        sweepAt = time.nanos() + FIRST_SWEEP;
+        alarm.ringNoLaterThan(hasListeners ? time.nanos() : sweepAt);
+    }
+
+    /** Records the rows that were first used just now. It does not wait long for a database that is away. */
+    CompletionStage<@Nullable Void> close() {
+        alarm.close();
+        return hasListeners
+                ? CompletableFuture.runAsync(() -> tryEach(InboxCleanup::recordNewRows, Level.DEBUG), worker)
+                        .completeOnTimeout(null, CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                : CompletableFuture.completedFuture(null);
+    }
+
+    private void run() {
+        if (!hasKeptOwnRows) {
+            hasKeptOwnRows = tryEach(InboxCleanup::keepOwnRows, Level.DEBUG);
+        }
+        tryEach(InboxCleanup::recordNewRows, Level.DEBUG);
+        if (time.nanos() - sweepAt >= 0) {
+            tryEach(cleanup -> cleanup.sweep(outbox.get()), hasListeners ? Level.WARN : Level.DEBUG);
+            sweepAt = time.nanos() + HOUR / 2 + ThreadLocalRandom.current().nextLong(HOUR);
+        }
+        alarm.ringNoLaterThan(hasListeners ? time.nanos() + RECORD_INTERVAL : sweepAt);
+    }
+
+    private boolean tryEach(Consumer<InboxCleanup> step, Level ofFailure) {
+        try {
+            cleanups.obtain().forEach(step);
+            return true;
+        } catch (RuntimeException failure) {
+            log.atLevel(ofFailure).log("The cleanup of the inbox failed, and is tried again: {}", failure.toString());
+            return false;
+        }
+    }
+}
