@@ -42,6 +42,14 @@ public interface Channel {
     }
 
     /**
+     * {@return whether this process has looked for the other nodes, and none seems to run} It is false while a link is open or is being opened, and by default.
+     * Takes no lock.
+     */
+    default boolean isAlone() {
+        return false;
+    }
+
+    /**
      * Takes messages.
      *
      * <p>Threads: one at a time for each linked process, different ones at once. Must not block.

@@ -62,6 +62,8 @@ final class Handshake {
         if (route != null) {
             rank = route.rank;
             findSecret(Objects.requireNonNull(route.process));
+        } else {
+            rank = Route.direction(node, expected);
         }
         require(welcome.proof(), Role.ACCEPTOR);
         learn(acceptor);
@@ -83,6 +85,8 @@ final class Handshake {
         requireClock(dialer, null, now);
         if (own.secrets() != null) {
             acceptDiscovered(dialer);
+        } else {
+            rank = Route.direction(process().nodeId(), node);
         }
         return new Frame.Welcome(acceptor, proof(Role.ACCEPTOR));
     }

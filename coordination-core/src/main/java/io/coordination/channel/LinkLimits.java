@@ -15,6 +15,12 @@ final class LinkLimits {
     static final Duration FIRST_RETRY = Duration.ofMillis(100);
 
     static final Duration LONGEST_RETRY = Duration.ofSeconds(3);
+    /** As {@link #LONGEST_RETRY}, for a worker without any link. A voter that starts looks for others for a second. */
+    static final Duration LONGEST_RETRY_WITHOUT_LINKS = Duration.ofMillis(500);
+
+    /** A voter that starts waits so long for the voters that dial it. Then it dials them once. */
+    static final Duration DIAL_BACK_AFTER = Duration.ofMillis(100);
+
     /** As {@link #LONGEST_RETRY}, for direct addresses while there is a link through the store. */
     static final Duration LONGEST_RETRY_BESIDE_STORE = Duration.ofSeconds(30);
 

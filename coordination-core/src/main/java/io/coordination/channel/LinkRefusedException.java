@@ -1,5 +1,6 @@
 package io.coordination.channel;
 
+import io.coordination.ProcessId;
 import org.jspecify.annotations.Nullable;
 
 /** A link is refused. Never leaves the package. */
@@ -8,6 +9,9 @@ final class LinkRefusedException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private static final String FOR_NOW = "not now: ";
+
+    /** Part of the wire: all releases end their last reason with these words. */
+    private static final String SHUTDOWN = " is shutting down.";
 
     /** Null if nothing is wrong. */
     final @Nullable Cause kind;
@@ -23,6 +27,15 @@ final class LinkRefusedException extends Exception {
     /** A refusal that is part of finding a link. Neither end logs it. */
     static LinkRefusedException forNow(String reason) {
         return new LinkRefusedException(null, FOR_NOW + reason);
+    }
+
+    /** The reason with which a process ends its links when it stops normally. */
+    static String shutdownOf(ProcessId process) {
+        return process + SHUTDOWN;
+    }
+
+    static boolean isShutdown(String reason) {
+        return reason.endsWith(SHUTDOWN);
     }
 
     static boolean isForNow(String reason) {

@@ -17,4 +17,10 @@ public record MemberChange(Member before, Member now) {
         ProcessId process = before.linked();
         return process == null || process.equals(now.linked()) ? null : process;
     }
+
+    /** {@return the process that has closed its link because it stops normally; null if none has} */
+    public @Nullable ProcessId stopped() {
+        String problem = now.problem();
+        return problem != null && LinkRefusedException.isShutdown(problem) ? now.process() : null;
+    }
 }

@@ -3,6 +3,7 @@ package io.coordination.channel;
 import io.coordination.ProcessId;
 import io.coordination.time.Moment;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,6 +29,7 @@ final class Membership {
     private final Map<String, Peer> peers = new TreeMap<>();
     private final Map<String, LinkRunner> links = new ConcurrentHashMap<>();
     private final int listed;
+    private final boolean dialsAll;
 
     /** Discovered nodes that were dialed a moment ago, with the time until which they count. */
     private final Map<Peer, Long> recent = new HashMap<>();
@@ -36,6 +38,7 @@ final class Membership {
     Membership(String self, Map<String, URI> members, boolean dialsAll, Consumer<? super MemberChange> changes) {
         this.self = self;
         this.changes = changes;
+        this.dialsAll = dialsAll;
         members.forEach((node, address) -> {
             if (!node.equals(self)) {
                 Peer peer = new Peer(self, node);
@@ -48,6 +51,14 @@ final class Membership {
             }
         });
         this.listed = peers.size();
+    }
+
+    void start(Moment now) {
+        peers.values().forEach(peer -> peer.dialBack(now));
+    }
+
+    boolean willDialBack() {
+        return peers.values().stream().anyMatch(Peer::willDialBack);
     }
 
     /** These are registered now. A link to another process stays while it works. */
@@ -131,7 +142,9 @@ final class Membership {
     /** Says whether the problem is a new one. */
     boolean dialFailed(Route route, String problem, Moment now) {
         Peer peer = peers.get(route.node);
-        return peer != null && peer.dialFailed(route, problem, now);
+        Duration longestRetry =
+                dialsAll && links.isEmpty() ? LinkLimits.LONGEST_RETRY_WITHOUT_LINKS : LinkLimits.LONGEST_RETRY;
+        return peer != null && !route.isDialBack() && peer.dialFailed(route, problem, longestRetry, now);
     }
 
     /** Updates all states, and returns the routes to dial now. */

@@ -4,6 +4,7 @@ import io.coordination.ProcessId;
 import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -51,6 +52,19 @@ final class Peer {
         problem = "it was not reached yet.";
     }
 
+    /** A voter that was down for a while is dialed only every few seconds. So at its start it dials the others itself. */
+    void dialBack(Moment now) {
+        if (listed != null && routes.isEmpty()) {
+            Route route = new Route(node, listed, null, Route.BACKWARDS);
+            route.dialAt = now.nanos() + LinkLimits.DIAL_BACK_AFTER.toNanos();
+            routes.add(route);
+        }
+    }
+
+    boolean willDialBack() {
+        return routes.stream().anyMatch(Route::isDialBack);
+    }
+
     /** Both ends dial a discovered node, as a network may let only one of them through. */
     void discovered(Contact found, int among, Moment now) {
         headStart = among * LinkLimits.HEAD_START.toNanos();
@@ -62,7 +76,7 @@ final class Peer {
         routes.clear();
         for (URI address : found.addresses()) {
             int rank = (Contact.STORE.equals(address.getScheme()) ? Route.THROUGH_STORE : 0)
-                    + (self.compareTo(node) > 0 ? Route.BACKWARDS : 0)
+                    + Route.direction(self, node)
                     + routes.size();
             Route route = new Route(node, address, found.process(), rank);
             route.dialAt = now.nanos();
@@ -86,6 +100,7 @@ final class Peer {
     void dialing(Route route, Moment now) {
         route.isDialing = true;
         route.dialAt = now.nanos();
+        routes.removeIf(Route::isDialBack);
         routes.stream()
                 .filter(store -> store.dialAt == Alarm.NEVER)
                 .forEach(store -> store.dialAt = now.nanos() + storeAfter());
@@ -110,8 +125,8 @@ final class Peer {
     }
 
     /** Returns whether the problem is a new one. */
-    boolean dialFailed(Route route, String reason, Moment now) {
-        route.dialLater(self, link == null ? LinkLimits.LONGEST_RETRY : LinkLimits.LONGEST_RETRY_BESIDE_STORE, now);
+    boolean dialFailed(Route route, String reason, Duration longestRetry, Moment now) {
+        route.dialLater(self, link == null ? longestRetry : LinkLimits.LONGEST_RETRY_BESIDE_STORE, now);
         if (link != null && (!isThroughStore() || route.isThroughStore())) {
             return false;
         }
@@ -136,6 +151,7 @@ final class Peer {
         link = to;
         process = other;
         state = MemberState.UP;
+        routes.removeIf(Route::isDialBack);
     }
 
     /** @param said whether one of the ends said that it leaves */

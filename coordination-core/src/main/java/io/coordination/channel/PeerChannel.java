@@ -42,6 +42,12 @@ public final class PeerChannel implements Channel, AutoCloseable {
     private final EffectQueue effects = new EffectQueue();
     private final ReentrantLock lock = new ReentrantLock();
 
+    /** Whether a listed node is still to be dialed for the first time, or another process is registered. */
+    private volatile boolean expectsOthers = true;
+
+    /** Whether a listed node has answered, and the link has ended for another reason than its shutdown. */
+    private volatile boolean hasLostListedNode;
+
     // Under the lock
     private final Membership membership;
     private final LinkLog log = new LinkLog();
@@ -67,6 +73,10 @@ public final class PeerChannel implements Channel, AutoCloseable {
         if (listens) {
             transport.listen(() -> open(null));
         }
+        locked(() -> {
+            membership.start(time.now());
+            return null;
+        });
         alarm.ringNoLaterThan(tick());
     }
 
@@ -76,6 +86,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
             membership.discovered(contacts, time.now());
             return null;
         });
+        expectsOthers = !contacts.isEmpty();
         wake(time.nanos());
     }
 
@@ -87,6 +98,12 @@ public final class PeerChannel implements Channel, AutoCloseable {
     @Override
     public boolean discovers() {
         return onUnknown != null;
+    }
+
+    @Override
+    public boolean isAlone() {
+        // An ending link sets the last field before it is removed
+        return !expectsOthers && links.isEmpty() && !hasLostListedNode;
     }
 
     private @Nullable Secret secretOf(ProcessId process) {
@@ -175,7 +192,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
         });
         if (!wasClosed) {
             alarm.close();
-            disconnect(own.self() + " is shutting down.");
+            disconnect(LinkRefusedException.shutdownOf(own.self()));
             transport.close();
         }
     }
@@ -198,6 +215,9 @@ public final class PeerChannel implements Channel, AutoCloseable {
         links.forEach(LinkRunner::tick);
         List<Route> toDial = locked(() -> closed ? List.of() : membership.tick(time.now()));
         toDial.forEach(route -> transport.dial(route.address, open(route)));
+        if (expectsOthers && !discovers()) {
+            expectsOthers = locked(membership::willDialBack);
+        }
         effects.run();
         long pings = links.stream().mapToLong(LinkRunner::due).min().orElse(Long.MAX_VALUE);
         long check = time.nanos() + LinkLimits.PING_INTERVAL.toNanos();
@@ -246,7 +266,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
             lock.lock();
             try {
                 if (closed) {
-                    throw new LinkRefusedException(Cause.IDENTITY, own.self() + " is shutting down.");
+                    throw LinkRefusedException.forNow(LinkRefusedException.shutdownOf(own.self()));
                 }
                 LinkRunner former = membership.admit(process, link, time.now());
                 if (former != null) {
@@ -320,6 +340,10 @@ public final class PeerChannel implements Channel, AutoCloseable {
 
         @Override
         public void ended(@Nullable Cause cause, String reason, boolean said) {
+            boolean isShutdown = LinkRefusedException.isShutdown(reason);
+            if (!discovers() && !link.remote.isEmpty() && !isShutdown) {
+                hasLostListedNode = true;
+            }
             links.remove(link);
             ProcessId process = link.process;
             Route failed = process == null ? route : null;
@@ -340,7 +364,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
                     route.isDialing = false;
                 }
                 if (failed != null && membership.dialFailed(failed, reason, now) && !closed) {
-                    log.noLink(failed.node, reason, said);
+                    log.noLink(failed.node, reason, said && !isShutdown);
                 }
                 return membership.due();
             });

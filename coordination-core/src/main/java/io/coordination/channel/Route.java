@@ -40,6 +40,16 @@ final class Route {
         this.rank = rank;
     }
 
+    /** Whether it leads to a listed voter that normally dials this one. Such a route is dialed once, at the start. */
+    boolean isDialBack() {
+        return process == null && rank == BACKWARDS;
+    }
+
+    /** {@return the rank of a link, without the part that depends on the address} */
+    static int direction(String dialer, String hub) {
+        return dialer.compareTo(hub) > 0 ? BACKWARDS : 0;
+    }
+
     boolean isThroughStore() {
         return rank >= THROUGH_STORE;
     }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -152,6 +153,79 @@ class MembershipTests {
         assertThat(state(a)).isEqualTo(MemberState.UP);
         assertThat(b.counts().opened()).isEqualTo(1);
         assertThat(a.counts().opened()).isEqualTo(1);
+    }
+
+    @Test
+    void aVoterThatStartsDoesNotWaitUntilItIsDialed() {
+        PeerChannel a = started("a", 1);
+        network.time.advance(Duration.ofMinutes(1));
+        for (int incarnation = 1; incarnation <= 5; incarnation++) {
+            PeerChannel b = started("b", incarnation);
+            network.time.advance(LinkLimits.DIAL_BACK_AFTER.multipliedBy(2));
+            assertThat(member(a).linked()).isEqualTo(new ProcessId("b", incarnation));
+            b.close();
+            network.time.advance(Duration.ofMinutes(1));
+        }
+    }
+
+    @Test
+    void votersThatDialEachOtherAtOnceKeepOneLink() {
+        PeerChannel b = started("b", 1);
+        network.time.advance(LinkLimits.DIAL_BACK_AFTER.minusNanos(1));
+        PeerChannel a = started("a", 1);
+        network.time.advance(LinkLimits.FIRST_RETRY.dividedBy(3));
+        assertThat(List.of(state(a), state(b))).containsOnly(MemberState.UP);
+        Channel.Subscription unused = a.watch(this::note);
+        network.time.advance(Duration.ofMinutes(1));
+        assertThat(news).isEmpty();
+    }
+
+    @Test
+    void aWorkerWithoutLinksFindsTheFirstVoterSoon() {
+        PeerChannel worker = started("worker", 1);
+        for (int incarnation = 1; incarnation <= 5; incarnation++) {
+            network.time.advance(Duration.ofMinutes(1));
+            PeerChannel a = started("a", incarnation);
+            network.time.advance(LinkLimits.LONGEST_RETRY_WITHOUT_LINKS.plusMillis(100));
+            assertThat(state(worker)).isEqualTo(MemberState.UP);
+            a.close();
+        }
+    }
+
+    @Test
+    void aVoterIsAloneOnlyAfterItHasDialedInVain() {
+        PeerChannel c = started("c", 1);
+        assertThat(c.isAlone()).isFalse();
+        network.await("alone", c::isAlone);
+        PeerChannel a = started("a", 1);
+        untilUp(c);
+        assertThat(c.isAlone()).isFalse();
+        a.close();
+        network.await("alone again", c::isAlone);
+    }
+
+    @Test
+    void aVoterThatIsRefusedIsNotAlone() {
+        started("a", 1);
+        PeerChannel b = builder("b", 1, "b").cluster("another").build();
+        b.start();
+        network.time.advance(Duration.ofSeconds(1));
+        assertThat(b.isAlone()).isFalse();
+    }
+
+    @Test
+    void onlyAShutdownCountsAsANormalStop() {
+        PeerChannel a = started("a", 1);
+        PeerChannel b = started("b", 1);
+        untilUp(a);
+        List<ProcessId> stopped = new ArrayList<>();
+        Channel.Subscription unused =
+                a.watch(change -> Optional.ofNullable(change.stopped()).ifPresent(stopped::add));
+        b.disconnect("it has another reason.");
+        network.await("a new link", () -> a.counts().opened() == 2);
+        assertThat(stopped).isEmpty();
+        b.close();
+        network.await("the stop", () -> stopped.equals(List.of(new ProcessId("b", 1))));
     }
 
     @Test

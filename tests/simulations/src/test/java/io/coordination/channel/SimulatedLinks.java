@@ -41,6 +41,9 @@ public final class SimulatedLinks {
     /** Whether the members of each end are registered, and so known to run. */
     public boolean areDiscovered;
 
+    /** Whether an end without links says that it is alone. */
+    public boolean knowWhenAlone;
+
     public SimulatedLinks(VirtualTime time, SplittableRandom random, double loss, double doubling, double fullness) {
         this.time = time;
         this.random = random;
@@ -81,6 +84,15 @@ public final class SimulatedLinks {
         end.goneAt = time.now().nanos();
         end.cutWhenGone = Map.copyOf(cut);
         wereLinked.forEach(other -> other.tell(end, MemberState.SUSPECTED));
+    }
+
+    /** Leaves, and tells the linked processes that this is a normal stop. */
+    public void shutDown(End end) {
+        List<End> wereLinked = ends.values().stream()
+                .filter(other -> other != end && areLinked(end, other))
+                .toList();
+        leave(end);
+        wereLinked.forEach(other -> other.tell(end, MemberState.GONE, LinkRefusedException.shutdownOf(end.process)));
     }
 
     public void cut(String one, String other) {
@@ -173,15 +185,11 @@ public final class SimulatedLinks {
         }
 
         private void tell(End other, MemberState state) {
-            Member now = new Member(
-                    other.process.nodeId(),
-                    other.process,
-                    state,
-                    null,
-                    null,
-                    null,
-                    null,
-                    state == MemberState.UP ? null : "cut");
+            tell(other, state, state == MemberState.UP ? null : "cut");
+        }
+
+        private void tell(End other, MemberState state, String problem) {
+            Member now = new Member(other.process.nodeId(), other.process, state, null, null, null, null, problem);
             Member before = members.put(other.process.nodeId(), now);
             Member known = before != null
                     ? before
@@ -264,9 +272,7 @@ public final class SimulatedLinks {
 
         /** Something comes from another process, whoever has made it. */
         public void hand(ProcessId from, Body body) throws MalformedMessageException {
-            for (Receiver receiver : receivers.values()) {
-                receiver.received(from, body);
-            }
+            receivers.get(new Destination("messages")).received(from, body);
         }
 
         @Override
@@ -283,6 +289,11 @@ public final class SimulatedLinks {
         @Override
         public boolean discovers() {
             return areDiscovered;
+        }
+
+        @Override
+        public boolean isAlone() {
+            return knowWhenAlone && members.values().stream().noneMatch(member -> member.linked() != null);
         }
 
         @Override
