@@ -34,6 +34,7 @@ final class Broadcast {
     private final Outlet outlet;
     private final Repair repair;
     private final Digests digests;
+    private final AwaitedNodes awaited;
     private final Stability stability;
     private final Arrivals arrivals;
     private final PublishWindow window;
@@ -46,7 +47,8 @@ final class Broadcast {
         transmissions = new Transmissions(processes, outlet);
         repair = new Repair(processes, settings, outlet);
         digests = new Digests(processes, settings, outlet);
-        stability = new Stability(processes, settings, outlet);
+        awaited = new AwaitedNodes(processes, settings, outlet);
+        stability = new Stability(processes, awaited, outlet);
         deliveries = new Deliveries(processes, outlet, repair, digests, stability);
         arrivals = new Arrivals(processes, settings, outlet, transmissions, repair, digests, deliveries);
         window = new PublishWindow(processes, settings);
@@ -66,13 +68,19 @@ final class Broadcast {
      * @param nodes the others that are listed or registered
      */
     void start(boolean areRunning, Collection<String> nodes, long now) {
-        stability.await(nodes, now);
+        nodes.forEach(node -> awaited.add(node, now));
         joining.start(areRunning ? Set.copyOf(nodes) : null, now);
     }
 
     /** Tells all others not to wait for this process. */
     void sayGoodbye() {
         digests.send(processes.remotes.values(), Phase.LEAVING);
+    }
+
+    /** Tells all others not to wait for this process, and to keep its messages for the next process of its node. */
+    void sayStopped() {
+        digests.send(processes.remotes.values(), phase());
+        processes.remotes.keySet().forEach(process -> outlet.send(process, new StopNotice.Stopped()));
     }
 
     void leave() {
@@ -91,14 +99,28 @@ final class Broadcast {
 
     boolean canPublish(int bytes, long now) {
         boolean hasRoom = window.hasRoom(bytes, now);
-        if (!hasRoom && stability.isAwaiting()) {
-            stability.stopAwaiting();
+        if (!hasRoom && !awaited.isEmpty()) {
+            awaited.clear();
+            stability.updateAll();
+            hasRoom = window.hasRoom(bytes, now);
+        }
+        if (!hasRoom && makeRoom(now)) {
             hasRoom = window.hasRoom(bytes, now);
         }
         if (!hasRoom) {
             membership.lookForRoom(now);
         }
         return hasRoom && mayPublish();
+    }
+
+    /** Gives up the messages of stopped processes before they delay a publisher. Returns whether it has done so. */
+    private boolean makeRoom(long now) {
+        boolean isNeeded = processes.keepsForStopped() && window.keepsTooMuch();
+        if (isNeeded) {
+            membership.dropStopped();
+            waitsForFewer(now);
+        }
+        return isNeeded;
     }
 
     boolean canPublishInHandler(int bytes) {
@@ -119,7 +141,7 @@ final class Broadcast {
 
     void linked(ProcessId process, long now) {
         RemoteProcess remote = remote(process, now);
-        if (remote == null) {
+        if (remote == null || remote.isStopped) {
             return;
         }
         remote.linked = true;
@@ -153,6 +175,23 @@ final class Broadcast {
         }
     }
 
+    /** The process has stopped normally. Changes nothing if it has said goodbye. */
+    void stopped(ProcessId process, long now) {
+        RemoteProcess remote = processes.remotes.get(process);
+        if (remote != null && !remote.isStopped) {
+            remote.isStopped = true;
+            unlinked(process, now);
+            waitsForFewer(now);
+        }
+    }
+
+    /** Publishers that have no link to a departed process learn from the next digest that they need not wait for it. */
+    private void waitsForFewer(long now) {
+        membership.lookSoon(now);
+        stability.updateAll();
+        digests.sendSoon(now);
+    }
+
     private @Nullable RemoteProcess remote(ProcessId process, long now) {
         processes.hasChanged();
         RemoteProcess remote = processes.remotes.get(process);
@@ -179,6 +218,20 @@ final class Broadcast {
         }
     }
 
+    void received(ProcessId from, StopNotice notice, long now) {
+        RemoteProcess remote = processes.remotes.get(from);
+        if (!(notice instanceof StopNotice.HandledByRunning handled)) {
+            stopped(from, now);
+        } else if (remote != null && handled.to() == processes.self.incarnation()) {
+            if (handled.number() > processes.own.known()) {
+                outlet.drop(DropReason.IMPOSSIBLE);
+            } else {
+                remote.handledByRunning = Math.max(remote.handledByRunning, handled.number());
+                stability.update(processes.own);
+            }
+        }
+    }
+
     private void received(ProcessId from, SyncMessage message, long now) {
         if (message instanceof Published published) {
             arrivals.take(from, published, joining.isJoined(), now);
@@ -202,8 +255,8 @@ final class Broadcast {
         }
         if (digest.phase() == Phase.LEAVING) {
             membership.leave(remote, Reason.GOODBYE);
-            membership.lookSoon(now);
-            stability.updateAll();
+            awaited.left(from, digest, now);
+            waitsForFewer(now);
             return;
         }
         if (digest.progress().stream()
@@ -222,7 +275,10 @@ final class Broadcast {
             remote.pushed = remote.progress(processes.self).delivered();
         }
         if (remote.isJoined()) {
-            stability.hasBegun(from);
+            awaited.heard(from, digest);
+        } else if (remote.phase == Phase.RESYNCING) {
+            // Its donor may not reach this process. Without this it could lack messages again after each cut
+            awaited.add(from.nodeId(), now);
         }
         remote.over.removeIf(process -> !remote.waitsFor(process));
         digest.progress().forEach(progress -> learn(remote, progress, now));
@@ -233,7 +289,7 @@ final class Broadcast {
             remote.behindSince = Alarm.NEVER;
         }
         stability.updateBy(remote);
-        if (window.isCrowded()) {
+        if (!makeRoom(now) && window.isCrowded()) {
             membership.lookForRoom(now);
         }
     }
@@ -287,9 +343,12 @@ final class Broadcast {
 
     // ---- time
 
-    void tick(long now) {
-        stability.tick(now);
-        if (joining.tick(now)) {
+    /** @param isAlone whether the channel has looked for other processes, and found none */
+    void tick(boolean isAlone, long now) {
+        if (awaited.tick(now)) {
+            stability.updateAll();
+        }
+        if (joining.tick(isAlone, now)) {
             begun(now);
         }
         if (membership.tick(joining.isJoined() && window.isFull(now), now)) {
@@ -308,6 +367,9 @@ final class Broadcast {
 
     private void begun(long now) {
         outlet.tell(MessageObserver::joined);
+        if (joining.isAmongListedNodes()) {
+            awaited.addWorkers(now);
+        }
         deliveries.advanceAll(now);
         processes.logs.values().forEach(log -> repair.look(log, true, now));
         digests.sendBy(now);

@@ -134,6 +134,8 @@ final class Deliveries implements CausalOrder.Senders<ProcessId> {
         if (message.guarantee() == Guarantee.DELIVERED) {
             digests.confirm(sender, now);
         }
+        // A sender that closes waits for this, and the handlers may be slow or stopped
+        digests.sendSoon(now);
         settle();
     }
 

@@ -112,6 +112,7 @@ final class Digests {
 
     void send(Collection<RemoteProcess> to, Phase phase) {
         boolean allSpeakOfAll = processes.allSpeakOfAll();
+        boolean keepsForStopped = processes.keepsForStopped();
         for (RemoteProcess remote : to) {
             List<Progress> progress = new ArrayList<>();
             List<RemoteProcess> unheard = processes.unheardBy(remote);
@@ -125,6 +126,22 @@ final class Digests {
                 }
             }
             outlet.send(remote.process, new Digest(remote.process.incarnation(), ++number, phase, progress));
+            if (keepsForStopped) {
+                confirmForRunning(remote.process, unheard);
+            }
+        }
+    }
+
+    private void confirmForRunning(ProcessId sender, List<RemoteProcess> unheard) {
+        SenderLog log = processes.log(sender);
+        long handled = log == null ? 0 : log.handled();
+        for (RemoteProcess remote : unheard) {
+            if (!remote.isStopped) {
+                handled = Math.min(handled, remote.progress(sender).handled());
+            }
+        }
+        if (handled > 0) {
+            outlet.send(sender, new StopNotice.HandledByRunning(sender.incarnation(), handled));
         }
     }
 }

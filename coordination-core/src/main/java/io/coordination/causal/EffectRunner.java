@@ -63,6 +63,15 @@ final class EffectRunner implements Outlet {
     }
 
     @Override
+    public void send(ProcessId to, StopNotice notice) {
+        stepper.afterwards(() -> {
+            if (channel != null && channel.hasReceiver(to.nodeId(), StopNotice.DESTINATION)) {
+                boolean unused = channel.send(to.nodeId(), Lane.DATA, StopNotice.DESTINATION, notice.write());
+            }
+        });
+    }
+
+    @Override
     public void publish(List<ProcessId> to, Published message) {
         stepper.afterwards(() -> {
             Body body = SyncWriter.write(self, message);

@@ -75,6 +75,10 @@ final class Joining {
         return phase == Phase.JOINED;
     }
 
+    boolean isAmongListedNodes() {
+        return running == null;
+    }
+
     void start(@Nullable Set<String> others, long now) {
         running = others;
         startedAt = now;
@@ -102,12 +106,12 @@ final class Joining {
     }
 
     /** Returns whether this process takes part from now on without a cut. */
-    boolean tick(long now) {
+    boolean tick(boolean isAlone, long now) {
         if (askAt > now) {
             outlet.wakeBy(askAt);
             return false;
         }
-        if (phase == Phase.JOINING && donor == null && (Set.of().equals(running) || isFirst(now))) {
+        if (phase == Phase.JOINING && donor == null && (Set.of().equals(running) || isFirst(isAlone, now))) {
             end(Phase.JOINED);
             return true;
         }
@@ -147,8 +151,8 @@ final class Joining {
     }
 
     /** Of the processes that begin at the same time, the first by name waits for no other. */
-    private boolean isFirst(long now) {
-        if (now - startedAt < (hasFoundOthers() ? LOOKS_AROUND : LOOKS_FOR_LINKS)) {
+    private boolean isFirst(boolean isAlone, long now) {
+        if (now - startedAt < (isAlone || hasFoundOthers() ? LOOKS_AROUND : LOOKS_FOR_LINKS)) {
             return false;
         }
         return processes.remotes.values().stream().noneMatch(remote -> {

@@ -302,11 +302,21 @@ final class KnownProcesses {
         return unheard;
     }
 
-    /** The messages up to this one were delivered by everybody who counts. */
+    /** Whether messages are kept for a process that has stopped. */
+    boolean keepsForStopped() {
+        for (RemoteProcess remote : remotes.values()) {
+            if (remote.isStopped && remote.counts()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The messages up to this one were delivered by each process that counts and has not stopped. */
     long deliveredByAll(SenderLog log) {
         long least = log.delivered();
         for (RemoteProcess remote : remotes.values()) {
-            if (remote.counts()) {
+            if (remote.confirms()) {
                 least = Math.min(least, remote.progress(log.sender).deliveredAround());
             }
         }
@@ -334,6 +344,17 @@ final class KnownProcesses {
         return least;
     }
 
+    /** Own messages up to this one were handled by each process that counts and has not stopped. */
+    long handledByRunning() {
+        long least = own.handled();
+        for (RemoteProcess remote : remotes.values()) {
+            if (remote.confirms()) {
+                least = Math.min(least, remote.confirmed(self));
+            }
+        }
+        return least;
+    }
+
     /** Own messages up to this one were handled here and by the processes that are awake. */
     long handledByAwake(long now) {
         long least = own.handled();
@@ -350,14 +371,14 @@ final class KnownProcesses {
         return switch (guarantee) {
             case ACCEPTED -> true;
             case DELIVERED -> deliveredByAll(own) >= number;
-            case HANDLED -> handledByAll(own) >= number;
+            case HANDLED -> handledByRunning() >= number;
         };
     }
 
     /** Processes that have not confirmed that they have handled own messages up to this one. */
     List<ProcessId> behind(long number) {
         return remotes.values().stream()
-                .filter(remote -> remote.counts() && remote.progress(self).handledAround() < number)
+                .filter(remote -> remote.confirms() && remote.confirmed(self) < number)
                 .map(remote -> remote.process)
                 .toList();
     }
@@ -373,7 +394,7 @@ final class KnownProcesses {
         long handledAround = allSpeakOfAll ? log.handled() : log.forgotten();
         for (RemoteProcess remote : unheard) {
             Progress its = remote.progress(log.sender);
-            deliveredAround = Math.min(deliveredAround, its.delivered());
+            deliveredAround = remote.isStopped ? deliveredAround : Math.min(deliveredAround, its.delivered());
             handledAround = allSpeakOfAll ? Math.min(handledAround, its.handled()) : handledAround;
         }
         // Senders that are over count as handled, so the messages before theirs have to as well

@@ -54,6 +54,15 @@ final class Membership {
         }
     }
 
+    /** Messages are no longer kept for processes that have stopped. */
+    void dropStopped() {
+        for (RemoteProcess each : List.copyOf(processes.remotes.values())) {
+            if (each.isStopped) {
+                leave(each, Reason.GOODBYE);
+            }
+        }
+    }
+
     /** The process is not waited for any more. */
     void leave(RemoteProcess remote, Reason reason) {
         if (remote.waitedFor && remote.counts()) {
@@ -118,7 +127,8 @@ final class Membership {
         long patience = settings.patience().toNanos();
         if (!remote.linked) {
             long longestSilence = isKeptTooMuch ? Math.min(patience, RemoteProcess.SILENCE) : patience;
-            return now - remote.unlinkedAt < longestSilence ? null : Reason.SILENT;
+            Reason reason = remote.isStopped ? Reason.GOODBYE : Reason.SILENT;
+            return now - remote.unlinkedAt < longestSilence ? null : reason;
         }
         boolean isBehind = Math.max(remote.lastProgressAt, fullSince) <= now - patience;
         return isFull

@@ -80,7 +80,7 @@ public interface MessageObserver {
     record MemberLeft(ProcessId process, Reason reason, long firstUnhandled, long lastUnhandled) {
 
         public enum Reason {
-            /** It has closed. */
+            /** It has closed. If it had an {@link Inbox}, its messages were kept until now. */
             GOODBYE,
             /** A later process of its node takes part, and is given the messages that this one has not handled. */
             REPLACED,

@@ -16,6 +16,9 @@ interface Outlet {
     /** Sends a message that may be lost. */
     void send(ProcessId to, SyncMessage message);
 
+    /** Sends a notice that may be lost, unless the receiver is of a release that cannot read it. */
+    void send(ProcessId to, StopNotice notice);
+
     /** Sends a new own message. Calls {@link Transmissions#refused} for each link that has no room. */
     void publish(List<ProcessId> to, Published message);
 

@@ -57,6 +57,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         queues = effects.queues;
         if (channel != null) {
             channel.receive(MessageReceiver.MESSAGES, new MessageReceiver(this::received));
+            channel.receive(StopNotice.DESTINATION, (sender, body) -> received(sender, StopNotice.read(body)));
             Channel.Subscription unused = channel.watch(this::changed);
         }
     }
@@ -135,6 +136,11 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         return stepper.take(now -> new StatusReader(broadcast, queues).read(isStarted, now));
     }
 
+    /** Whether each running process has handled all messages of this one. Stopped processes may lack some. */
+    boolean isHandledByRunning() {
+        return stepper.take(now -> broadcast.processes.isTrue(Guarantee.HANDLED, broadcast.processes.own.known()));
+    }
+
     // ---- start and end
 
     @Override
@@ -179,6 +185,8 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
             // With an inbox, this process wants the messages that it has not handled when it is back
             if (queues.inboxes().isEmpty()) {
                 broadcast.sayGoodbye();
+            } else {
+                broadcast.sayStopped();
             }
             broadcast.leave();
             isStarted = false;
@@ -216,12 +224,25 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         });
     }
 
+    private void received(ProcessId from, StopNotice notice) {
+        stepper.act(now -> {
+            if (isStarted) {
+                broadcast.received(from, notice, now);
+            }
+        });
+    }
+
     private void changed(MemberChange change) {
         ProcessId unlinked = change.unlinked();
         ProcessId linked = change.linked();
+        // Its notice or goodbye may be lost, and releases 0.1 and 0.2 send no notice
+        ProcessId stopped = change.stopped();
         stepper.act(now -> {
             if (isStarted && unlinked != null) {
                 broadcast.unlinked(unlinked, now);
+            }
+            if (isStarted && stopped != null) {
+                broadcast.stopped(stopped, now);
             }
             if (isStarted && linked != null) {
                 broadcast.linked(linked, now);
@@ -233,7 +254,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
     private long settle(long now) {
         if (isStarted && effects.wakeAt <= now) {
             effects.wakeAt = Alarm.NEVER;
-            broadcast.tick(now);
+            broadcast.tick(channel != null && channel.isAlone(), now);
         }
         for (Publication kept : publications.admit(now)) {
             stepper.afterwards(() -> published(kept));

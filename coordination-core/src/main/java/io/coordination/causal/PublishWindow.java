@@ -42,6 +42,13 @@ final class PublishWindow {
                 && own.bytes() + bytes <= MessageSettings.RESERVE * settings.unhandledBytes();
     }
 
+    /** Whether the kept messages of a sender take nearly all of its room. */
+    boolean keepsTooMuch() {
+        long limit = settings.unhandledBytes();
+        long nearlyAll = limit - Math.min(MessageSettings.LARGEST_PAYLOAD, limit / 2);
+        return isCrowded() || processes.logs.values().stream().anyMatch(log -> log.bytes() > nearlyAll);
+    }
+
     /** Whether messages of a sender pile up: its handlers publish more than others handle, or a process stands still. */
     boolean isCrowded() {
         for (SenderLog log : processes.logs.values()) {

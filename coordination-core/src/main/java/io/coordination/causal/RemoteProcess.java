@@ -27,6 +27,12 @@ final class RemoteProcess {
     /** Whether messages are kept until it has handled them. */
     boolean waitedFor = true;
 
+    /** Whether it has stopped normally. Messages are kept for the next process of its node, but no publisher waits for it. */
+    boolean isStopped;
+
+    /** See {@link StopNotice.HandledByRunning}. */
+    long handledByRunning;
+
     /** Null until a digest says it. */
     @Nullable
     Phase phase;
@@ -87,6 +93,16 @@ final class RemoteProcess {
     /** Whether messages are kept for it now. One that has not begun needs none yet. */
     boolean counts() {
         return waitedFor && (begin != null || phase == null || phase == Phase.JOINED);
+    }
+
+    /** Whether publishers wait for its confirmation. */
+    boolean confirms() {
+        return counts() && !isStopped;
+    }
+
+    /** The messages of this process up to this one were handled by it, and by the running processes for which it speaks. */
+    long confirmed(ProcessId self) {
+        return Math.max(progress(self).handledAround(), handledByRunning);
     }
 
     boolean isJoined() {

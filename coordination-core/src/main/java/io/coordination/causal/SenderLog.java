@@ -27,6 +27,9 @@ final class SenderLog {
     /** Since when no linked process has a link to the sender; {@link Alarm#NEVER} if one has. */
     long goneSince = Alarm.NEVER;
 
+    /** Whether the sender has said that it leaves. Digests of others may still name it as linked. */
+    boolean hasSaidGoodbye;
+
     /** Since when the next message, or one before it, is missing. */
     long stuckSince = Alarm.NEVER;
 

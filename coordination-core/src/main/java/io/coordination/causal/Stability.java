@@ -1,10 +1,5 @@
 package io.coordination.causal;
 
-import io.coordination.ProcessId;
-import java.util.Collection;
-import java.util.HashSet;
-import java.util.Set;
-
 /**
  * Forgets messages that everybody has handled, and confirms own ones. A message is forgotten only together with all that happened
  * before it, so that other processes can begin there.
@@ -12,58 +7,26 @@ import java.util.Set;
 final class Stability {
 
     private final KnownProcesses processes;
-    private final MessageSettings settings;
+    private final AwaitedNodes awaited;
     private final Outlet outlet;
 
     /** See {@link KnownProcesses#allSpeakOfAll}. */
     private boolean mayForget;
 
-    /** Listed nodes that have not taken part yet. Messages are kept for them. */
-    private final Set<String> awaited = new HashSet<>();
-
-    private long awaitedUntil;
-
-    Stability(KnownProcesses processes, MessageSettings settings, Outlet outlet) {
+    Stability(KnownProcesses processes, AwaitedNodes awaited, Outlet outlet) {
         this.processes = processes;
-        this.settings = settings;
+        this.awaited = awaited;
         this.outlet = outlet;
-    }
-
-    void await(Collection<String> nodes, long now) {
-        awaited.addAll(nodes);
-        awaitedUntil = now + settings.patience().toNanos();
-    }
-
-    void tick(long now) {
-        if (isAwaiting()) {
-            outlet.wakeBy(awaitedUntil);
-            if (awaitedUntil <= now) {
-                stopAwaiting();
-            }
-        }
-    }
-
-    boolean isAwaiting() {
-        return !awaited.isEmpty();
-    }
-
-    void hasBegun(ProcessId process) {
-        awaited.remove(process.nodeId());
-    }
-
-    void stopAwaiting() {
-        awaited.clear();
-        updateAll();
     }
 
     /** Others have handled more, or are not waited for any more. */
     void updateAll() {
-        mayForget = awaited.isEmpty() && processes.allSpeakOfAll();
+        mayForget = processes.allSpeakOfAll();
         processes.logs.values().forEach(this::update);
     }
 
     void updateBy(RemoteProcess remote) {
-        mayForget = mayForget ? processes.speaksOfAll(remote) : awaited.isEmpty() && processes.allSpeakOfAll();
+        mayForget = mayForget ? processes.speaksOfAll(remote) : processes.allSpeakOfAll();
         processes.logs.values().forEach(this::update);
     }
 
@@ -74,11 +37,11 @@ final class Stability {
 
     void update(SenderLog log) {
         long handled = processes.handledByAll(log);
-        if (mayForget) {
+        if (mayForget && awaited.isEmpty()) {
             log.forget(handled);
         }
         if (log == processes.own) {
-            outlet.confirmed(Guarantee.HANDLED, handled);
+            outlet.confirmed(Guarantee.HANDLED, processes.handledByRunning());
             outlet.confirmed(Guarantee.DELIVERED, processes.deliveredByAll(log));
         }
     }

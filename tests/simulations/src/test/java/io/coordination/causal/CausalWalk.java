@@ -29,6 +29,9 @@ final class CausalWalk {
     /** Processes freeze in one of so many walks. */
     private static final int FREEZING = 4;
 
+    /** In one of so many walks, processes have an inbox, and more of them stop normally. */
+    private static final int STOPPING = 4;
+
     /** Handlers that let time pass while others do. */
     private static final int MOST_LINGERING = 4;
 
@@ -81,6 +84,7 @@ final class CausalWalk {
                 0.2 * harshness * random.nextInt(2),
                 0.2 * harshness * random.nextInt(2),
                 0.1 * harshness * random.nextInt(2));
+        links.knowWhenAlone = hasInboxes();
         this.voters = 1 + random.nextInt(4);
         int workers = random.nextInt(3);
         for (int i = 0; i < voters + workers; i++) {
@@ -132,13 +136,14 @@ final class CausalWalk {
             for (int i = 0; i < burst; i++) {
                 process.publish();
             }
-        } else if (dice < 83) {
+        } else if (dice < (hasInboxes() ? 81 : 83)) {
             say(process.self + " crashes");
             count("crashes");
             end(process);
         } else if (dice < 84) {
             say(process.self + " leaves");
             process.synchronizer.close();
+            count(hasInboxes() ? "stops with an inbox" : "goodbyes");
             end(process);
         } else if (dice < 92) {
             cut(node, nodes.get(random.nextInt(nodes.size())));
@@ -278,6 +283,10 @@ final class CausalWalk {
     boolean isRunning(ProcessId process) {
         WalkProcess same = running.get(process.nodeId());
         return same != null && same.self.equals(process);
+    }
+
+    boolean hasInboxes() {
+        return seed % STOPPING == 1;
     }
 
     boolean isHealed() {

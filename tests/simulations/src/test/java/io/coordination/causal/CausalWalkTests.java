@@ -22,6 +22,7 @@ class CausalWalkTests {
             Map.entry("held back", 150_000L),
             Map.entry("repaired", 40_000L),
             Map.entry("crashes", 5_000L),
+            Map.entry("stops with an inbox", 800L),
             Map.entry("cuts", 8_000L),
             Map.entry("freezes", 500L),
             Map.entry("taken over", 5_000L),

@@ -119,7 +119,7 @@ class CausalWitnessTests {
     @Test
     void copiesThatStartTogetherWaitForARegisteredOne() {
         assertThat(newsOfACopyWithASlowLink()).isEmpty();
-        assertThat(Mutant.of(Joining.class, "running == null", "$0 || startedAt >= 0")
+        assertThat(Mutant.of(Joining.class, "if (running == null", "$0 || startedAt >= 0")
                         .run(CausalWitnessTests::newsOfACopyWithASlowLink))
                 .contains("skipped 1 to 1 of old/1");
     }
@@ -140,6 +140,43 @@ class CausalWitnessTests {
         all.links.heal();
         all.awaitPart();
         return copies.get(0).news;
+    }
+
+    @Test
+    void busyWorkersReachEachOtherAgainWhenTheirOnlyVoterReturnsLate() {
+        assertThat(skipsLongAfterTheVoterHasReturned()).isEmpty();
+        assertThat(Mutant.of(Broadcast.class, "remote.phase == Phase.RESYNCING", "false")
+                        .run(CausalWitnessTests::skipsLongAfterTheVoterHasReturned))
+                .isNotEmpty();
+    }
+
+    private static List<String> skipsLongAfterTheVoterHasReturned() {
+        Instances all = new Instances();
+        List<Instance> running = new ArrayList<>();
+        Instance voter = all.start("voter");
+        for (String node : List.of("a", "b")) {
+            running.add(all.createWorker(node, builder -> builder));
+            running.get(running.size() - 1).start();
+        }
+        all.awaitPart();
+        voter.synchronizer.close();
+        voter.crash();
+        publishFor(all.settings.patience().plusSeconds(5), running, all);
+        running.add(all.create("voter", builder -> builder));
+        running.get(2).start();
+        publishFor(Duration.ofSeconds(10), running, all);
+        running.forEach(each -> each.news.clear());
+        publishFor(Duration.ofSeconds(10), running, all);
+        return running.stream().flatMap(each -> each.news.stream()).toList();
+    }
+
+    private static void publishFor(Duration length, List<Instance> publishers, Instances all) {
+        for (long millis = 0; millis < length.toMillis(); millis += 20) {
+            publishers.forEach(each -> {
+                Object unused = each.synchronizer.publish("story", "text");
+            });
+            all.pass(Duration.ofMillis(20));
+        }
     }
 
     /** One that is handed nothing. */

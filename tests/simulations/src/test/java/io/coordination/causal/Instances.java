@@ -42,7 +42,31 @@ public final class Instances {
 
     /** One that is not started. */
     public Instance create(String node, UnaryOperator<SynchronizerBuilder> more) {
-        return new Instance(new ProcessId(node, incarnations.merge(node, 1L, Long::sum)), more);
+        return new Instance(nextProcess(node), false, more);
+    }
+
+    /** One that is not started, and has links to voters only. */
+    Instance createWorker(String node, UnaryOperator<SynchronizerBuilder> more) {
+        return new Instance(nextProcess(node), true, more);
+    }
+
+    private ProcessId nextProcess(String node) {
+        return new ProcessId(node, incarnations.merge(node, 1L, Long::sum));
+    }
+
+    /** Its instance stops without a goodbye, because it wants its messages when it is back. It is given none. */
+    static Subscriber<String> withInbox() {
+        Inbox inbox = new Inbox() {
+            @Override
+            public boolean handleOnce(String subscriber, MessageId message, Handling handling) {
+                return false;
+            }
+
+            @Override
+            public void forget(ProcessId sender) {}
+        };
+        return Subscriber.of("unused", String.class, message -> {})
+                .withOptions(SubscriberOptions.defaults().withInbox(inbox));
     }
 
     public void pass(Duration duration) {
@@ -66,9 +90,9 @@ public final class Instances {
 
         final List<DeadLetter> deadLetters = Collections.synchronizedList(new ArrayList<>());
 
-        Instance(ProcessId self, UnaryOperator<SynchronizerBuilder> more) {
+        Instance(ProcessId self, boolean isWorker, UnaryOperator<SynchronizerBuilder> more) {
             this.self = self;
-            this.end = links.join(self, false);
+            this.end = links.join(self, isWorker);
             SynchronizerBuilder builder = new SynchronizerBuilder(self, new Texts())
                     .channel(end)
                     .timeSource(time)

@@ -74,6 +74,9 @@ final class WalkProcess implements MessageObserver {
         CrossInstanceSynchronizer.Subscription first = synchronizer.subscribe(orders.of(TOPICS.get(0)));
         CrossInstanceSynchronizer.Subscription second =
                 synchronizer.subscribe(prices.of(TOPICS.get(1)).withTransfer(BitSet.class, prices));
+        if (walk.hasInboxes()) {
+            CrossInstanceSynchronizer.Subscription third = synchronizer.subscribe(Instances.withInbox());
+        }
         synchronizer.start();
     }
 

@@ -1,0 +1,63 @@
+package io.coordination.causal;
+
+import io.coordination.channel.Body;
+import io.coordination.channel.Destination;
+import io.coordination.channel.MalformedMessageException;
+import io.coordination.channel.WireReader;
+import io.coordination.channel.WireWriter;
+
+/**
+ * A message about processes that have stopped normally, and for which messages are still kept. It may be lost, doubled and
+ * reordered. It has its own destination, because releases 0.1 and 0.2 warn of a {@link SyncMessage} of an unknown kind.
+ */
+sealed interface StopNotice {
+
+    Destination DESTINATION = new Destination("message-stops");
+
+    // The kinds continue those of SyncWriter
+    int STOPPED = 6;
+    int HANDLED_BY_RUNNING = 7;
+
+    Body write();
+
+    static StopNotice read(Body body) throws MalformedMessageException {
+        WireReader from = new WireReader(body) {};
+        StopNotice notice = switch (from.octet()) {
+            case STOPPED -> new Stopped();
+            case HANDLED_BY_RUNNING -> new HandledByRunning(from.number(Long.MAX_VALUE), from.number(Long.MAX_VALUE));
+            default -> throw from.malformed("its kind is unknown");
+        };
+        from.end();
+        return notice;
+    }
+
+    /** The sender stops. The next process of its node wants the messages that it has not handled. */
+    record Stopped() implements StopNotice {
+
+        @Override
+        public Body write() {
+            WireWriter to = new WireWriter();
+            to.octet(STOPPED);
+            return to.body();
+        }
+    }
+
+    /**
+     * Follows a digest whose {@code handledAround} a stopped process holds back. It confirms messages, but does not allow the
+     * receiver to forget them.
+     *
+     * @param to the incarnation of the receiver
+     * @param number the sender, and the running processes for which it speaks, have handled the receiver's messages up to this one
+     */
+    record HandledByRunning(long to, long number) implements StopNotice {
+
+        @Override
+        public Body write() {
+            WireWriter bytes = new WireWriter();
+            bytes.octet(HANDLED_BY_RUNNING);
+            bytes.number(to, Long.MAX_VALUE);
+            bytes.number(number, Long.MAX_VALUE);
+            return bytes.body();
+        }
+    }
+}

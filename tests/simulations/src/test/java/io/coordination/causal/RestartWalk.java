@@ -1,0 +1,184 @@
+package io.coordination.causal;
+
+import io.coordination.causal.Instances.Instance;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/**
+ * Listed voters and workers stop normally and start again, one at a time, while the others publish. Nothing fails, but links
+ * take a while to come up. So no message may be missed, no publisher may wait, and no process may report a loss.
+ */
+final class RestartWalk {
+
+    private static final String TOPIC = "orders";
+    private static final int ROUNDS = 6;
+    private static final Duration PATIENCE = Duration.ofSeconds(8);
+    private static final long MILLIS = 1_000_000;
+
+    /** The longest pause between the dials of a worker without links. */
+    private static final int LINK_MILLIS = 500;
+
+    private static final int HANDLER_MILLIS = 60;
+
+    /** How the others learn that a process stops. */
+    private enum Signal {
+        /** Its links stay open until later. */
+        MESSAGE,
+        /** As from release 0.2, which sends no notice. */
+        END_OF_LINK,
+        BOTH
+    }
+
+    private record Running(Instance instance, Set<String> handled) {}
+
+    final Map<String, Long> counts = new TreeMap<>();
+
+    private final long seed;
+    private final SplittableRandom random;
+    private final Instances all = new Instances();
+    private final List<String> nodes = new ArrayList<>();
+    private final List<String> voters;
+    private final boolean haveInboxes;
+    private final Map<String, Running> running = new TreeMap<>();
+    private int published;
+
+    RestartWalk(long seed) {
+        this.seed = seed;
+        random = new SplittableRandom(seed);
+        all.settings = MessageSettings.defaults().withPatience(PATIENCE);
+        all.links.knowWhenAlone = true;
+        voters =
+                IntStream.range(0, 1 + random.nextInt(3)).mapToObj(i -> "v" + i).toList();
+        nodes.addAll(voters);
+        IntStream.range(0, random.nextInt(4)).forEach(i -> nodes.add("w" + i));
+        haveInboxes = random.nextBoolean();
+    }
+
+    void run() {
+        List<String> cold = new ArrayList<>(nodes);
+        while (!cold.isEmpty()) {
+            start(cold.remove(random.nextInt(cold.size())));
+        }
+        expectEverywhere(publishFromAll());
+        for (int round = 0; round < ROUNDS; round++) {
+            restart(nodes.get(random.nextInt(nodes.size())));
+        }
+    }
+
+    private void restart(String node) {
+        boolean areConnected = !voters.equals(List.of(node));
+        stop(node);
+        List<String> meanwhile = publishFromAll();
+        if (areConnected) {
+            confirm(Guarantee.DELIVERED);
+            confirm(Guarantee.HANDLED);
+        }
+        boolean isLate = areConnected && random.nextInt(4) == 0;
+        all.pass(isLate ? PATIENCE.multipliedBy(2) : Duration.ofMillis(random.nextInt(1_500)));
+        List<Running> others = List.copyOf(running.values());
+        start(node);
+        expectEverywhere(publishFromAll());
+        (haveInboxes && !isLate ? running.values() : others).forEach(each -> expect(each, meanwhile));
+        counts.merge(haveInboxes ? "restarts with an inbox" : "restarts", 1L, Long::sum);
+    }
+
+    /** Returns when the start of an application would end. */
+    private void start(String node) {
+        for (String other : running.keySet()) {
+            all.links.cut(node, other);
+            Object unused = all.time.at(
+                    all.time.now().nanos() + random.nextInt(LINK_MILLIS) * MILLIS, () -> all.links.mend(node, other));
+        }
+        UnaryOperator<SynchronizerBuilder> slow = builder -> builder.workers(
+                task -> all.time.at(all.time.now().nanos() + random.nextInt(HANDLER_MILLIS) * MILLIS, task));
+        Instance instance = voters.contains(node) ? all.create(node, slow) : all.createWorker(node, slow);
+        voters.stream().filter(voter -> !voter.equals(node)).forEach(instance.end::list);
+        Set<String> handled = new HashSet<>();
+        instance.subscribe(Subscriber.of(TOPIC, String.class, message -> handled.add(message.payload())));
+        if (haveInboxes) {
+            instance.subscribe(Instances.withInbox());
+        }
+        running.put(node, new Running(instance, handled));
+        instance.start();
+        await(
+                instance.self + " waits at its start",
+                1_500,
+                () -> instance.synchronizer.status().state() == MessagesStatus.State.JOINED);
+    }
+
+    private void stop(String node) {
+        Instance instance = running.remove(node).instance;
+        Signal signal = Signal.values()[random.nextInt(Signal.values().length)];
+        all.links.losing = (from, to, body) -> signal == Signal.END_OF_LINK && body.bytes()[0] == StopNotice.STOPPED;
+        instance.synchronizer.close();
+        all.pass(Duration.ofMillis(2));
+        if (signal == Signal.MESSAGE) {
+            instance.crash();
+        } else {
+            all.links.shutDown(instance.end);
+        }
+    }
+
+    private List<String> publishFromAll() {
+        List<String> messages = new ArrayList<>();
+        for (Running each : running.values()) {
+            messages.add("message " + ++published + " of " + each.instance.self);
+            each.instance.publish(TOPIC, messages.get(messages.size() - 1));
+        }
+        return messages;
+    }
+
+    private void confirm(Guarantee guarantee) {
+        List<Running> present = List.copyOf(running.values());
+        Instance publisher = present.get(random.nextInt(present.size())).instance;
+        String message = "message " + ++published + " of " + publisher.self;
+        CompletableFuture<MessageId> confirmed = publisher.publishUntil(guarantee, TOPIC, message);
+        await(publisher.self + " waits for a stopped process", 800, confirmed::isDone);
+        if (guarantee == Guarantee.HANDLED && !present.stream().allMatch(each -> each.handled.contains(message))) {
+            throw violation(message + " is confirmed too early");
+        }
+        counts.merge("confirmations", 1L, Long::sum);
+    }
+
+    private void await(String problem, int millis, BooleanSupplier condition) {
+        for (int waited = 0; !condition.getAsBoolean(); waited += 5) {
+            if (waited > millis) {
+                throw violation(problem);
+            }
+            all.pass(Duration.ofMillis(5));
+        }
+    }
+
+    private void expectEverywhere(List<String> messages) {
+        all.pass(Duration.ofSeconds(3));
+        running.values().forEach(each -> expect(each, messages));
+    }
+
+    private void expect(Running process, List<String> messages) {
+        for (String message : messages) {
+            if (!process.handled.contains(message)) {
+                throw violation(process.instance.self + " misses " + message);
+            }
+        }
+        for (String news : process.instance.news) {
+            if (!news.endsWith("GOODBYE") && !news.endsWith("REPLACED")) {
+                throw violation(process.instance.self + " reports " + news);
+            }
+        }
+    }
+
+    private AssertionError violation(String problem) {
+        return new AssertionError("Seed " + seed + ": " + problem + "\n" + nodes + ", inboxes: " + haveInboxes + ", at "
+                + all.time.now().nanos() / MILLIS + " ms");
+    }
+}

@@ -1,0 +1,90 @@
+package io.coordination.causal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.Mutant;
+import io.coordination.Mutation;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class RestartWalkTests {
+
+    private static final int SEEDS = 100;
+    private static final String WAITS = ".* waits for a stopped process";
+    private static final String MISSES = ".* misses .*|.* reports skipped .*";
+
+    @Test
+    void normalRestartsLoseNothingAndDelayNoPublisher() {
+        long first = Long.getLong("walk.seed", 0);
+        long seeds = Long.getLong("walk.seed") != null ? 1 : Long.getLong("walk.seeds", SEEDS);
+        Map<String, Long> counts = new TreeMap<>();
+        for (long seed = first; seed < first + seeds; seed++) {
+            RestartWalk walk = new RestartWalk(seed);
+            walk.run();
+            walk.counts.forEach((what, count) -> counts.merge(what, count, Long::sum));
+        }
+        if (seeds > 1) {
+            assertThat(counts)
+                    .hasSize(3)
+                    .allSatisfy((what, count) -> assertThat(count).isGreaterThan(seeds));
+        }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("mutations")
+    void aWeakenedRuleIsNoticed(Mutation mutation) {
+        mutation.assertNoticedWithin(SEEDS, seed -> new RestartWalk(seed).run());
+    }
+
+    static Stream<Mutation> mutations() {
+        return Stream.of(
+                new Mutation(
+                        "publishers wait for a stopped process",
+                        WAITS,
+                        Mutant.of(RemoteProcess.class, "counts() && !isStopped", "counts()")),
+                new Mutation(
+                        "a voter reports deliveries for a stopped worker",
+                        WAITS,
+                        Mutant.of(KnownProcesses.class, "remote.isStopped ? deliveredAround", "false ? 0")),
+                new Mutation(
+                        "a voter does not confirm for the running workers",
+                        WAITS,
+                        Mutant.of(Digests.class, "if (keepsForStopped)", "if (false)")),
+                new Mutation(
+                        "a voter confirms only for itself",
+                        ".* is confirmed too early",
+                        Mutant.of(Digests.class, "!remote.isStopped", "false")),
+                new Mutation(
+                        "a process with an inbox stops without a notice",
+                        WAITS + "|.* SILENT",
+                        Mutant.of(PeerSynchronizer.class, "broadcast.sayStopped();", "")),
+                new Mutation(
+                        "the reason for the end of a link is ignored",
+                        WAITS + "|.* SILENT",
+                        Mutant.of(PeerSynchronizer.class, "broadcast.stopped(stopped, now);", "")),
+                new Mutation(
+                        "nothing is kept for a stopped process",
+                        MISSES,
+                        Mutant.of(PeerSynchronizer.class, "broadcast.sayStopped();", "broadcast.sayGoodbye();")),
+                new Mutation(
+                        "a stopped process counts as silent",
+                        ".* SILENT",
+                        Mutant.of(Membership.class, "remote.isStopped ? Reason.GOODBYE", "false ? Reason.GOODBYE")),
+                new Mutation(
+                        "workers keep nothing for each other when their last voter leaves",
+                        MISSES,
+                        Mutant.of(Broadcast.class, "awaited.left(from, digest, now);", "")),
+                new Mutation(
+                        "a voter that begins keeps nothing for workers that dial later",
+                        MISSES,
+                        Mutant.of(Broadcast.class, "awaited.addWorkers(now);", "")),
+                new Mutation(
+                        "the first member waits for links that cannot come",
+                        ".* waits at its start",
+                        Mutant.of(Joining.class, "isAlone || ", "")));
+    }
+}
