@@ -15,6 +15,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Publishes messages after the commit, one after another on a thread of its own. A thread that commits still has its connection, and
@@ -110,6 +111,13 @@ class CommittedMessages {
 
     /** Waits until all messages have left, but no longer than this. */
     void settle(Duration atMost) {
+        if (!awaitAllLeft(atMost)) {
+            log.warn("Committed messages still wait to leave as this instance shuts down.");
+        }
+    }
+
+    /** Returns false if messages still wait after this time. */
+    final boolean awaitAllLeft(Duration atMost) {
         CompletableFuture<@Nullable Void> end;
         synchronized (waiting) {
             end = allLeft;
@@ -117,10 +125,11 @@ class CommittedMessages {
         try {
             Object unused = end.get(atMost.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException late) {
-            log.warn("Committed messages still wait to leave as this instance shuts down.");
+            return false;
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
         }
+        return true;
     }
 
     private void publishAll() {
@@ -158,15 +167,23 @@ class CommittedMessages {
                 return;
             } catch (RuntimeException | Error failure) {
                 if (!isForNow(failure)) {
-                    log.warn(
-                            "A message to the topic \"{}\" was committed, and this instance does not publish it: {}",
-                            message.topic(),
-                            failure.getMessage());
+                    log.atLevel(staysInOutbox(message, failure) ? Level.DEBUG : Level.WARN)
+                            .log(
+                                    "A message to the topic \"{}\" was committed, and this instance does not publish it: {}",
+                                    message.topic(),
+                                    failure.getMessage());
                     end(message, null, message.notPublished(failure));
                     return;
                 }
             }
         }
+    }
+
+    /** A shutdown loses no durable message. */
+    private static boolean staysInOutbox(PendingMessage message, Throwable failure) {
+        return message.row() != null
+                && failure instanceof MessageRefusedException refused
+                && refused.reason() == Reason.CLOSED;
     }
 
     private static boolean isForNow(Throwable failure) {

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,11 +33,17 @@ final class DurableMessages extends CommittedMessages {
     /** Between two looks at what was handled, and before the database is tried again. */
     private static final long PAUSE = Duration.ofMillis(100).toNanos();
 
+    /** A stop waits for durable messages for this fraction of the farewell. */
+    private static final int FAREWELL_DIVISOR = 5;
+
     final ProcessId self;
     final Outbox outbox;
     final TimeSource time;
     final Executor workers = Workers.onDemand("coordination-outbox");
     private final Scheduler scheduler;
+
+    /** Whether each running instance has handled all messages of this process. */
+    private final BooleanSupplier isHandledByRunning;
 
     /** The keys of published messages that are still in the outbox, by the numbers that this process gave them as publisher. */
     private final ConcurrentSkipListMap<Long, String> published = new ConcurrentSkipListMap<>();
@@ -46,6 +53,7 @@ final class DurableMessages extends CommittedMessages {
 
     private final AtomicBoolean isRemoving = new AtomicBoolean();
     private volatile boolean isSettled;
+    private volatile boolean hasBacklog;
     private volatile boolean isClosed;
 
     /** Only on the thread that publishes. */
@@ -53,6 +61,7 @@ final class DurableMessages extends CommittedMessages {
 
     DurableMessages(
             CrossInstanceSynchronizer target,
+            BooleanSupplier isHandledByRunning,
             Refusals refusals,
             long bytes,
             ProcessId self,
@@ -60,6 +69,7 @@ final class DurableMessages extends CommittedMessages {
             TimeSource time,
             Scheduler scheduler) {
         super(target, refusals, bytes);
+        this.isHandledByRunning = isHandledByRunning;
         this.self = self;
         this.outbox = outbox;
         this.time = time;
@@ -123,7 +133,12 @@ final class DurableMessages extends CommittedMessages {
 
     private void removeSoon() {
         if (isRemoving.compareAndSet(false, true)) {
-            runAfter(PAUSE, this::removeHandled);
+            runAfter(PAUSE, () -> {
+                // After the close, the application closes its database
+                if (!isClosed) {
+                    removeHandled();
+                }
+            });
         }
     }
 
@@ -155,19 +170,30 @@ final class DurableMessages extends CommittedMessages {
         later.join();
     }
 
-    /** Also waits once until the messages that were sent are handled. Other instances send again what is left in the outbox. */
+    /**
+     * Waits briefly until the messages have left, and once until the running instances have handled them. Another instance sends
+     * the rest from the outbox, so this wait only avoids repeated messages.
+     */
     @Override
-    void settle(Duration atMost) {
-        super.settle(atMost);
+    void settle(Duration farewell) {
+        if (hasBacklog || isClosed) {
+            return;
+        }
+        Duration atMost = farewell.dividedBy(FAREWELL_DIVISOR);
         long until = time.nanos() + atMost.toNanos();
+        hasBacklog = !awaitAllLeft(atMost);
         while (open.get() > 0 && !isSettled && time.nanos() < until) {
+            // Rows that are kept for a stopped instance stay. The others are removed during the pause
+            isSettled = isHandledByRunning.getAsBoolean();
             pause();
         }
         isSettled = true;
     }
 
     void close() {
-        isClosed = true;
-        removeHandled();
+        if (!isClosed) {
+            isClosed = true;
+            removeHandled();
+        }
     }
 }

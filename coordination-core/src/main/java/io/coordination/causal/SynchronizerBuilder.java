@@ -103,7 +103,7 @@ public final class SynchronizerBuilder {
         return this;
     }
 
-    /** How long {@link CrossInstanceSynchronizer#close} waits until others have all messages; 5 s by default. */
+    /** How long {@link CrossInstanceSynchronizer#close} waits until others have all messages; 5 s by default. It waits a fifth of this for durable messages, which stay in the outbox. */
     public SynchronizerBuilder farewell(Duration value) {
         farewell = Objects.requireNonNull(value, "farewell");
         return this;
@@ -134,7 +134,7 @@ public final class SynchronizerBuilder {
 
     /** {@return a synchronizer that is not started} */
     public CrossInstanceSynchronizer build() {
-        CrossInstanceSynchronizer plain = new PeerSynchronizer(this);
+        PeerSynchronizer plain = new PeerSynchronizer(this);
         if (kept != null) {
             kept.attach(plain);
         }

@@ -29,7 +29,7 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
     private final Duration farewell;
     private final Executor workers = Workers.onDemand("coordination-end");
 
-    TransactionalSynchronizer(CrossInstanceSynchronizer target, SynchronizerBuilder from) {
+    TransactionalSynchronizer(PeerSynchronizer target, SynchronizerBuilder from) {
         this.target = target;
         topics = from.topics;
         transactions = from.transactions;
@@ -41,7 +41,8 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
             Outbox outbox =
                     Objects.requireNonNull(from.outbox, "Durable messages need an outbox: SynchronizerBuilder.outbox");
             Scheduler scheduler = from.scheduler != null ? from.scheduler : new SystemScheduler(from.time);
-            durable = new DurableMessages(target, refusals, bytes, from.self, outbox, from.time, scheduler);
+            durable = new DurableMessages(
+                    target, target::isHandledByRunning, refusals, bytes, from.self, outbox, from.time, scheduler);
             abandoned = new AbandonedMessages(durable, Objects.requireNonNull(from.locks, "locks"));
         } else {
             durable = null;
