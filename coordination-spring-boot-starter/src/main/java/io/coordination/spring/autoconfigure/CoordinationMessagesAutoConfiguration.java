@@ -85,9 +85,7 @@ public final class CoordinationMessagesAutoConfiguration {
         }
         channel.ifUnique(links -> {
             builder.channel(links);
-            if (links.discovers()) {
-                subscribers.awaitJoinOf(builder);
-            }
+            subscribers.awaitJoinOf(builder);
         });
         observers.orderedStream().forEach(builder::observer);
         return durable == null ? builder.build() : durable.around(builder.build(), kept);

@@ -59,7 +59,7 @@ final class MessageSubscribers implements SubscriberRegistry {
         return once.objection(topic);
     }
 
-    /** Lets the start wait for this synchronizer to join: other copies keep no messages for one that they do not know. */
+    /** Lets the start wait for this synchronizer to join: other instances keep no messages for one that they do not know. */
     void awaitJoinOf(SynchronizerBuilder builder) {
         joined = new CompletableFuture<>();
         builder.observer(new MessageObserver() {
