@@ -2,6 +2,7 @@ package io.coordination.redis;
 
 import io.coordination.runtime.Workers;
 import io.lettuce.core.AbstractRedisClient;
+import io.lettuce.core.RedisChannelHandler;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.api.StatefulConnection;
 import io.lettuce.core.api.StatefulRedisConnection;
@@ -31,7 +32,7 @@ final class LettuceConnector {
 
         /** Fails the commands that wait, which Lettuce would otherwise send after a reconnect. */
         void close() {
-            Object unused = connection.closeAsync();
+            Object unused = closeIfOpen(connection);
             onClose.run();
         }
     }
@@ -48,6 +49,12 @@ final class LettuceConnector {
     LettuceConnector(LettuceConnectionFactory factory, FactoryRestart restart) {
         this.restart = restart;
         this.factory = factory;
+    }
+
+    /** Lettuce warns of a second close. The application's client closes all connections when it stops. */
+    static CompletableFuture<?> closeIfOpen(StatefulConnection<?, ?> connection) {
+        boolean isClosed = connection instanceof RedisChannelHandler<?, ?> handler && handler.isClosed();
+        return isClosed ? CompletableFuture.completedFuture(true) : connection.closeAsync();
     }
 
     boolean isCluster() {

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -128,6 +129,9 @@ final class LettuceDriver implements RedisDriver {
     public Listening listen(String channel, Consumer<String> receiver) {
         StatefulRedisPubSubConnection<byte[], byte[]> connection = translated(connector.connectToSubscribe());
         Listening listening = new Listening() {
+            private final AtomicBoolean isClosing = new AtomicBoolean();
+            private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
+
             @Override
             public void ping() {
                 Object unused = translated(withTimeout(connection.async().ping()));
@@ -135,7 +139,13 @@ final class LettuceDriver implements RedisDriver {
 
             @Override
             public void close() {
-                Object unused = connection.closeAsync();
+                // Two threads close it at once
+                if (!isClosing.getAndSet(true)) {
+                    Object unused = LettuceConnector.closeIfOpen(connection)
+                            .whenComplete((done, failure) -> closed.complete(true));
+                }
+                // Until the close has ended, a stopping client would close it again
+                closed.completeOnTimeout(false, 1, TimeUnit.SECONDS).join();
             }
         };
         connection.addListener(new RedisPubSubAdapter<>() {
