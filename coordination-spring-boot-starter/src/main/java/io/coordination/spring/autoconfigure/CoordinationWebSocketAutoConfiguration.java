@@ -4,6 +4,7 @@ import io.coordination.channel.Channel;
 import io.coordination.spring.websocket.SpanningBroker;
 import io.coordination.spring.websocket.SpanningUserRegistry;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -14,6 +15,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.SmartApplicationListener;
@@ -21,6 +23,7 @@ import org.springframework.messaging.simp.broker.AbstractBrokerMessageHandler;
 import org.springframework.messaging.simp.broker.SimpleBrokerMessageHandler;
 import org.springframework.messaging.simp.user.SimpUserRegistry;
 import org.springframework.web.socket.messaging.AbstractSubProtocolEvent;
+import org.springframework.web.socket.messaging.SubProtocolWebSocketHandler;
 
 /** The simple broker of the application on all instances, with {@code coordination.websocket.span-instances}. */
 @AutoConfiguration(after = CoordinationAutoConfiguration.class)
@@ -43,6 +46,17 @@ public final class CoordinationWebSocketAutoConfiguration {
                         : bean;
             }
         };
+    }
+
+    /** Spring ends the sessions of browsers after the links have closed. Frames that announce this would reach no other instance. */
+    @Bean
+    CoordinationLifecycle coordinationBrowserLifecycle(ApplicationContext context) {
+        return new CoordinationLifecycle(Phases.BROWSERS, context).onClose(() -> {
+            context.getBeansOfType(SubProtocolWebSocketHandler.class, false, false).values().stream()
+                    .filter(SubProtocolWebSocketHandler::isRunning)
+                    .forEach(SubProtocolWebSocketHandler::stop);
+            return CompletableFuture.completedFuture(null);
+        });
     }
 
     @Bean(SpanningBroker.BEAN_NAME)

@@ -9,6 +9,9 @@ final class Phases {
 
     /** Operations that are still to end may need everything below. */
     static final int OPERATIONS = Integer.MAX_VALUE / 4;
+
+    /** Before operations: the listeners of a browser's disconnect may need them, and everything below. */
+    static final int BROWSERS = OPERATIONS + 128;
     /** Work of a leader may be an operation, takes locks and publishes messages. */
     static final int ELECTION = OPERATIONS - 128;
     /** Connections are closed while messages can still tell the others. */

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -32,6 +33,7 @@ import org.springframework.web.socket.client.standard.StandardWebSocketClient;
 import org.springframework.web.socket.config.annotation.EnableWebSocketMessageBroker;
 import org.springframework.web.socket.config.annotation.StompEndpointRegistry;
 import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerConfigurer;
+import org.springframework.web.socket.messaging.SessionDisconnectEvent;
 import org.springframework.web.socket.messaging.WebSocketStompClient;
 
 /** The simple brokers of two listed instances act as one. {@code ChatTests} has all features, with copies and a browser. */
@@ -46,12 +48,7 @@ class SpanningBrokerTests {
     void aClientOfOneInstanceGetsWhatTheOtherSendsToItsTopicAndItsUser() throws Exception {
         try (ConfigurableApplicationContext a = start("a");
                 ConfigurableApplicationContext b = start("b")) {
-            WebSocketStompClient client = new WebSocketStompClient(new StandardWebSocketClient());
-            client.setMessageConverter(new StringMessageConverter());
-            StompSession session = client.connectAsync(
-                            "ws://localhost:" + b.getEnvironment().getRequiredProperty("local.server.port") + "/stomp",
-                            new StompSessionHandlerAdapter() {})
-                    .get(1, TimeUnit.MINUTES);
+            StompSession session = connect(b);
             StompSessionHandlerAdapter listener = new StompSessionHandlerAdapter() {
                 @Override
                 public void handleFrame(StompHeaders headers, Object payload) {
@@ -72,8 +69,25 @@ class SpanningBrokerTests {
             assertThat(a.getBean(SimpUserRegistry.class).getUsers())
                     .extracting(SimpUser::getName)
                     .containsExactly("ada");
+            // A frame that announces a disconnect at shutdown still reaches the other instance
+            a.addApplicationListener(event -> {
+                if (event instanceof SessionDisconnectEvent) {
+                    template.convertAndSend("/topic/seats", "left");
+                }
+            });
+            connect(a);
+            SpringApplication.exit(a);
+            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> heard.contains("left at /topic/seats"));
             session.disconnect();
         }
+    }
+
+    private static StompSession connect(ConfigurableApplicationContext instance) throws Exception {
+        WebSocketStompClient client = new WebSocketStompClient(new StandardWebSocketClient());
+        client.setMessageConverter(new StringMessageConverter());
+        String port = instance.getEnvironment().getRequiredProperty("local.server.port");
+        return client.connectAsync("ws://localhost:" + port + "/stomp", new StompSessionHandlerAdapter() {})
+                .get(1, TimeUnit.MINUTES);
     }
 
     private ConfigurableApplicationContext start(String node) {
