@@ -7,11 +7,13 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.awaitility.Awaitility;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -23,12 +25,22 @@ final class Applications implements AutoCloseable {
 
     private final Path logs;
     private final Journal database;
+    private final List<String> settings;
     private final Map<String, Process> processes = new HashMap<>();
 
     /** Starts the database, with the tables of the starter and a table of events. */
     Applications(String name) throws IOException {
+        this(name, Store.POSTGRESQL::journal, List.of("--coordination.peers.enabled=false"));
+    }
+
+    /**
+     * @param server starts the database, and gets the file for its log
+     * @param settings further arguments of each process
+     */
+    Applications(String name, Function<Path, Journal> server, List<String> settings) throws IOException {
+        this.settings = settings;
         logs = Files.createDirectories(Path.of("target", "processes", name));
-        database = Store.POSTGRESQL.journal(logs.resolve("postgres.log"));
+        database = server.apply(logs.resolve("postgres.log"));
         jdbc = new JdbcTemplate(new DriverManagerDataSource(database.url()));
         Product.today(List.of()).createTables(database.url());
         jdbc.execute("create table event (name text)");
@@ -36,19 +48,25 @@ final class Applications implements AutoCloseable {
 
     void start(Class<?> application, String... nodes) throws IOException {
         for (String node : nodes) {
-            List<String> arguments = List.of(
+            List<String> arguments = new ArrayList<>(List.of(
                     "--coordination.node-id=" + node,
                     "--coordination.store=jdbc",
-                    "--coordination.peers.enabled=false",
                     "--coordination.locks.lease=" + Cluster.LEASE,
                     "--spring.datasource.hikari.maximum-pool-size=5",
-                    "--spring.datasource.url=" + database.url());
+                    "--spring.datasource.url=" + database.url()));
+            arguments.addAll(settings);
             processes.put(node, Jvm.start(application, arguments, logs.resolve(node + ".log")));
         }
     }
 
     void kill(String node) throws InterruptedException {
         processes.get(node).destroyForcibly().waitFor();
+    }
+
+    /** Sends SIGTERM, and waits until the process has ended. Process.destroy would also close the input, which halts it. */
+    void stop(String node) throws IOException, InterruptedException {
+        signal(node, "TERM");
+        await(node + " has ended", () -> !processes.get(node).isAlive());
     }
 
     void killAll() {
@@ -99,7 +117,7 @@ final class Applications implements AutoCloseable {
         database.close();
     }
 
-    private void sendLine(String node) throws IOException {
+    void sendLine(String node) throws IOException {
         OutputStream input = processes.get(node).getOutputStream();
         input.write('\n');
         input.flush();
@@ -109,7 +127,7 @@ final class Applications implements AutoCloseable {
         return jdbc.queryForList("select name from event", String.class);
     }
 
-    private static void await(String event, Callable<Boolean> condition) {
+    static void await(String event, Callable<Boolean> condition) {
         Awaitility.await(event).atMost(Duration.ofSeconds(90)).until(condition);
     }
 }

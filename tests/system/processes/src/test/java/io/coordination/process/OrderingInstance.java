@@ -1,0 +1,114 @@
+package io.coordination.process;
+
+import io.coordination.causal.CrossInstanceSynchronizer;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** A process without listeners that publishes orders while the table {@code shop} says open. Some are rolled back. */
+@Configuration(proxyBeanMethods = false)
+@EnableAutoConfiguration
+class OrderingInstance {
+
+    static final String TOPIC = "orders";
+
+    private static final Logger log = LoggerFactory.getLogger(OrderingInstance.class);
+    private static final int THREADS = 2;
+    private static final int PAUSE_MILLIS = 25;
+    private static final int ROLLED_BACK = 10;
+
+    /** The row stays locked until the commit, so the sequence is the commit order. Rows that a paused process has locked are skipped. */
+    private static final String NEXT_ORDER = """
+            with next as (
+                update customer set sequence = sequence + 1
+                where id = (select id from customer, shop where open order by random() limit 1 for update of customer skip locked)
+                returning id, sequence)
+            insert into orders (customer, sequence, node) select id, sequence, ? from next returning id, customer
+            """;
+
+    record Order(long id, int customer) {}
+
+    private final JdbcTemplate jdbc;
+    private final TransactionTemplate transaction;
+    private final CrossInstanceSynchronizer messages;
+    private final String node;
+    private final ScheduledExecutorService customers = Executors.newScheduledThreadPool(THREADS);
+
+    OrderingInstance(
+            JdbcTemplate jdbc,
+            TransactionTemplate transaction,
+            CrossInstanceSynchronizer messages,
+            @Value("${coordination.node-id}") String node) {
+        this.jdbc = jdbc;
+        this.transaction = transaction;
+        this.messages = messages;
+        this.node = node;
+    }
+
+    public static void main(String[] arguments) throws IOException {
+        start(arguments, OrderingInstance.class);
+        forEachLine(() -> {});
+    }
+
+    static ConfigurableApplicationContext start(String[] arguments, Class<?>... sources) {
+        SpringApplication application = new SpringApplication(sources);
+        application.setWebApplicationType(WebApplicationType.NONE);
+        return application.run(arguments);
+    }
+
+    /** Reads the input, and halts when the test's process has ended. */
+    static void forEachLine(Runnable action) throws IOException {
+        BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        while (input.readLine() != null) {
+            action.run();
+        }
+        Runtime.getRuntime().halt(1);
+    }
+
+    @EventListener(ApplicationReadyEvent.class)
+    void open() {
+        for (int thread = 0; thread < THREADS; thread++) {
+            customers.scheduleWithFixedDelay(this::tryToOrder, 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    @EventListener(ContextClosedEvent.class)
+    void close() {
+        customers.shutdown();
+    }
+
+    private void tryToOrder() {
+        try {
+            transaction.executeWithoutResult(this::order);
+        } catch (RuntimeException e) {
+            log.warn("An order failed: {}", e.toString());
+        }
+    }
+
+    private void order(TransactionStatus status) {
+        jdbc.query(NEXT_ORDER, (row, number) -> new Order(row.getLong(1), row.getInt(2)), node)
+                .forEach(order -> messages.publish(TOPIC, order));
+        if (ThreadLocalRandom.current().nextInt(ROLLED_BACK) == 0) {
+            status.setRollbackOnly();
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package io.coordination.process;
+
+import io.coordination.test.network.Ports;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+
+/** A PostgreSQL that keeps its port and its data when it restarts. It ends no idle transaction, as by default. */
+final class RestartablePostgres {
+
+    private final EmbeddedPostgres.Builder settings;
+    private EmbeddedPostgres server;
+
+    RestartablePostgres(Path data) {
+        settings = EmbeddedPostgres.builder()
+                .setPort(new Ports(ProcessHandle.current().pid()).next())
+                .setDataDirectory(data)
+                .setCleanDataDirectory(false);
+    }
+
+    Journal start(Path log) {
+        settings.setOutputRedirector(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                .setErrorRedirector(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        try {
+            server = settings.start();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return new Journal(server.getJdbcUrl("postgres", "postgres"), () -> server.close());
+    }
+
+    /** Breaks all connections, and rolls their transactions back. */
+    void restart() throws IOException {
+        server.close();
+        server = settings.start();
+    }
+}

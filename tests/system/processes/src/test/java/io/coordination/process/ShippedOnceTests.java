@@ -1,0 +1,119 @@
+package io.coordination.process;
+
+import static io.coordination.process.Applications.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Processes publish and ship orders while they are paused, killed, replaced and scaled to zero, and the database restarts. */
+@EnabledOnOs(OS.LINUX)
+class ShippedOnceTests {
+
+    private static final int ROWS_AS_PROGRESS = 30;
+
+    private static final List<String> SETTINGS = List.of(
+            "--coordination.messages.topics." + OrderingInstance.TOPIC + ".publish=durable",
+            // The log is kept for this long for a killed process
+            "--coordination.messages.patience=5s",
+            "--coordination.jdbc.initialize-schema=always",
+            "--coordination.peers.address=localhost");
+
+    /** Shipments have no unique key, so that a repeated one shows. */
+    private static final String TABLES = """
+            create table shop as select true as open;
+            create table customer as select id, 0 as sequence from generate_series(1, 20) id;
+            create table orders (id bigint generated always as identity, customer int, sequence int, node text);
+            create table shipment (id bigint generated always as identity, order_id bigint, node text);
+            create table audit (order_id bigint);
+            create table held (order_id bigint)
+            """;
+
+    @Test
+    @Timeout(300)
+    void everyCommittedOrderIsShippedOnceAndInTheOrderOfItsKey(@TempDir Path data) throws Exception {
+        RestartablePostgres postgres = new RestartablePostgres(data);
+        try (Applications shop = new Applications("shipped-once", postgres::start, SETTINGS)) {
+            shop.jdbc.execute(TABLES);
+            shop.start(ShippingInstance.class, "a", "b");
+            awaitWork(shop, "a", "b");
+
+            holdShipment(shop, "a");
+            shop.signal("a", "STOP");
+            shop.start(ShippingInstance.class, "c");
+            await(
+                    "another process ships the order of the paused one",
+                    () -> shop.number("select count(*) from shipment join held using (order_id)") > 0);
+            shop.signal("a", "CONT");
+            shop.sendLine("a");
+            awaitWork(shop, "a", "c");
+
+            holdShipment(shop, "b");
+            shop.kill("b");
+            shop.start(OrderingInstance.class, "job");
+            postgres.restart();
+            awaitWork(shop, "a", "c");
+
+            shop.stop("a");
+            awaitWork(shop, "c");
+            shop.stop("c");
+            shop.awaitRows("orders", 5 * ROWS_AS_PROGRESS, "job");
+            shop.stop("job");
+            assertThat(unhandled(shop, "shipment")).isGreaterThanOrEqualTo(5 * ROWS_AS_PROGRESS);
+
+            shop.start(ShippingInstance.class, "d");
+            awaitWork(shop, "d");
+            shop.jdbc.update("update shop set open = false");
+            await("all is shipped", () -> unhandled(shop, "shipment") == 0);
+            await("all is audited", () -> unhandled(shop, "audit") == 0);
+            for (String table : List.of("", "_log", "_delivery", "_key", "_dead_letter")) {
+                String name = "coordination_outbox" + table;
+                await(name + " is empty", () -> shop.number("select count(*) from " + name) == 0);
+            }
+            shop.killAll();
+
+            assertShippedOnceAndInOrder(shop);
+        }
+    }
+
+    private static void awaitWork(Applications shop, String... nodes) {
+        shop.awaitRows("orders", ROWS_AS_PROGRESS, nodes);
+        shop.awaitRows("shipment", ROWS_AS_PROGRESS, nodes);
+    }
+
+    /** Returns when the process has inserted a shipment that it does not commit. */
+    private static void holdShipment(Applications shop, String node) throws IOException {
+        shop.jdbc.update("delete from held");
+        shop.sendLine(node);
+        await(node + " holds a shipment", () -> shop.number("select count(*) from held") > 0);
+    }
+
+    private static long unhandled(Applications shop, String table) {
+        return shop.number("select count(*) from (select id from orders except select order_id from " + table + ") o");
+    }
+
+    private static void assertShippedOnceAndInOrder(Applications shop) {
+        assertThat(shop.jdbc.queryForList("select order_id from shipment order by 1", Long.class))
+                .as("shipped orders")
+                .doesNotHaveDuplicates()
+                .isEqualTo(shop.jdbc.queryForList("select id from orders order by 1", Long.class));
+        assertThat(shop.jdbc.queryForList("""
+                        select * from (
+                            select customer, sequence, s.node, row_number() over (partition by customer order by s.id) as position
+                            from shipment s join orders o on o.id = s.order_id) shipped
+                        where sequence <> position
+                        """)).as("shipments out of order").isEmpty();
+        assertThat(shop.jdbc.queryForList("select order_id from audit except select id from orders"))
+                .as("audited orders that were rolled back")
+                .isEmpty();
+        assertThat(shop.number("select min(n) from (select count(distinct node) as n from orders group by customer) c"))
+                .as("processes that published orders of one customer")
+                .isGreaterThan(1);
+    }
+}

@@ -1,0 +1,55 @@
+package io.coordination.process;
+
+import io.coordination.annotation.CausalListener;
+import io.coordination.process.OrderingInstance.Order;
+import java.io.IOException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.sql.DataSource;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+
+/**
+ * An {@link OrderingInstance} that also ships and audits the orders. After one line of input, its next shipment waits before the
+ * commit, and is reported in the table {@code held}. A second line lets it go on.
+ */
+class ShippingInstance {
+
+    private final JdbcTemplate jdbc;
+    private final JdbcTemplate outsideTransaction;
+    private final String node;
+    private final Semaphore lines = new Semaphore(0);
+    private final AtomicBoolean hasHeld = new AtomicBoolean();
+
+    ShippingInstance(DataSource dataSource, @Value("${coordination.node-id}") String node) {
+        this.jdbc = new JdbcTemplate(dataSource);
+        this.outsideTransaction = new JdbcTemplate(new DelegatingDataSource(dataSource));
+        this.node = node;
+    }
+
+    public static void main(String[] arguments) throws IOException {
+        ShippingInstance instance = OrderingInstance.start(arguments, OrderingInstance.class, ShippingInstance.class)
+                .getBean(ShippingInstance.class);
+        OrderingInstance.forEachLine(instance.lines::release);
+    }
+
+    @CausalListener(
+            topic = OrderingInstance.TOPIC,
+            name = "shipping",
+            oncePerApplication = true,
+            key = "#order.customer")
+    void ship(Order order) {
+        jdbc.update("insert into shipment (order_id, node) values (?, ?)", order.id(), node);
+        if (lines.availablePermits() > 0 && hasHeld.compareAndSet(false, true)) {
+            outsideTransaction.update("insert into held values (?)", order.id());
+            lines.acquireUninterruptibly(2);
+        }
+    }
+
+    /** The attempts outlast a restart of the database. */
+    @CausalListener(topic = OrderingInstance.TOPIC, name = "audit", attempts = 20)
+    void audit(Order order) {
+        jdbc.update("insert into audit (order_id) values (?)", order.id());
+    }
+}
