@@ -23,9 +23,11 @@
 
     <properties>
         <curator.version>5.9.0</curator.version>
+        <db-scheduler.version>16.7.1</db-scheduler.version>
         <failsafe.version>3.3.2</failsafe.version>
         <hazelcast.version>5.7.0</hazelcast.version>
         <jgroups.version>5.5.7.Final</jgroups.version>
+        <modulith.version>2.1.1</modulith.version>
         <pekko.version>1.7.0</pekko.version>
         <redisson.version>4.0.0</redisson.version>
         <resilience4j.version>2.4.0</resilience4j.version>
@@ -121,6 +123,32 @@
             <groupId>dev.failsafe</groupId>
             <artifactId>failsafe</artifactId>
             <version>${failsafe.version}</version>
+        </dependency>
+        <!-- Peers of durable listeners -->
+        <dependency>
+            <groupId>org.springframework.modulith</groupId>
+            <artifactId>spring-modulith-events-api</artifactId>
+            <version>${modulith.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.modulith</groupId>
+            <artifactId>spring-modulith-events-core</artifactId>
+            <version>${modulith.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.modulith</groupId>
+            <artifactId>spring-modulith-events-jdbc</artifactId>
+            <version>${modulith.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.modulith</groupId>
+            <artifactId>spring-modulith-events-jackson</artifactId>
+            <version>${modulith.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>com.github.kagkarlsson</groupId>
+            <artifactId>db-scheduler</artifactId>
+            <version>${db-scheduler.version}</version>
         </dependency>
         <!-- Peer of the vector clock -->
         <dependency>

@@ -4,6 +4,7 @@ import io.coordination.benchmarks.browsers.BrowsersSuite;
 import io.coordination.benchmarks.clock.ClocksSuite;
 import io.coordination.benchmarks.footprint.Footprint;
 import io.coordination.benchmarks.footprint.GrowthSuite;
+import io.coordination.benchmarks.listeners.ListenersSuite;
 import io.coordination.benchmarks.messages.MessagesSuite;
 import io.coordination.benchmarks.operation.OperationsSuite;
 import io.coordination.benchmarks.page.PageSuite;
@@ -28,7 +29,7 @@ import java.util.Objects;
 /**
  * Runs the benchmarks that are named, or all, and writes a page of results for each. System properties: {@code rounds}, how
  * often each subject is measured (3); {@code millis}, the length of one iteration (1000); {@code results}, the folder of the
- * pages. {@link Selection} names the environment variables.
+ * pages. {@link Selection} and {@link ListenersSuite} name the environment variables.
  */
 public final class Benchmarks {
 
@@ -71,6 +72,7 @@ public final class Benchmarks {
         all.put("stores", () -> new StoresSuite(rounds, iteration, selection).run());
         all.put("permits", () -> new PermitsSuite(rounds, iteration).run());
         all.put("messages", () -> new MessagesSuite(rounds, iteration).run());
+        all.put("listeners", () -> new ListenersSuite(rounds, iteration, System.getenv()).run());
         all.put("copies", () -> new CopiesSuite().run());
         all.put("browsers", () -> new BrowsersSuite(rounds).run());
         all.put("page", PageSuite::run);

@@ -12,7 +12,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** A Spring Boot application with the auto-configuration of the starter. */
-final class Instance {
+public final class Instance {
 
     private static final AtomicInteger NEXT_NUMBER = new AtomicInteger();
 
@@ -23,7 +23,7 @@ final class Instance {
     private final List<Runnable> closeActions = new ArrayList<>();
 
     /** @param properties each as {@code name=value} */
-    Instance(List<String> properties, Class<?>... beans) {
+    public Instance(List<String> properties, Class<?>... beans) {
         context = new SpringApplicationBuilder(Application.class)
                 .sources(beans)
                 .web(WebApplicationType.NONE)
@@ -43,7 +43,7 @@ final class Instance {
         return bean(DistributedLockManager.class);
     }
 
-    <T> T bean(Class<T> type) {
+    public <T> T bean(Class<T> type) {
         return context.getBean(type);
     }
 
@@ -51,7 +51,7 @@ final class Instance {
         closeActions.add(action);
     }
 
-    void close() {
+    public void close() {
         closeActions.forEach(Runnable::run);
         context.close();
     }

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Starts instances, and closes them together. */
-final class Instances implements AutoCloseable {
+public final class Instances implements AutoCloseable {
 
     private final List<Instance> started = new ArrayList<>();
 
-    Instance start(List<String> properties, Class<?>... beans) {
+    public Instance start(List<String> properties, Class<?>... beans) {
         Instance instance = new Instance(properties, beans);
         started.add(instance);
         return instance;

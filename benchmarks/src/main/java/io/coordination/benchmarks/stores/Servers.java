@@ -11,21 +11,30 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** One server for each store, started when it is first needed. The databases flush each commit. */
-final class Servers implements Closeable {
+public final class Servers implements Closeable {
 
     /** The usual delay of an answer. */
-    static final Duration DELAY = Duration.ofMillis(2);
+    public static final Duration DELAY = Duration.ofMillis(2);
 
     private final Map<Store, Integer> ports = new EnumMap<>(Store.class);
+    private final Set<String> postgresDatabases = new HashSet<>();
     private final Deque<Closeable> running = new ArrayDeque<>();
 
     /** The properties of an application that gets each answer of the server after this delay. */
     List<String> properties(Store store, Duration delay) throws IOException {
+        return properties(store, delay, "locks");
+    }
+
+    /** The same for one of several databases of the server. It is created when it is first named. */
+    public List<String> properties(Store store, Duration delay, String database) throws IOException {
         Integer port = ports.get(store);
         if (port == null) {
             port = switch (store) {
@@ -35,12 +44,16 @@ final class Servers implements Closeable {
             };
             ports.put(store, port);
         }
+        if (store == Store.POSTGRESQL && postgresDatabases.add(database)) {
+            String url = "jdbc:postgresql://" + Loopback.host() + ":" + port + "/postgres?user=postgres";
+            new JdbcTemplate(new DriverManagerDataSource(url)).execute("create database " + database);
+        }
         if (delay.isZero()) {
-            return store.properties(port);
+            return store.properties(port, database);
         }
         DelayingRelay relay = new DelayingRelay(port, delay);
         running.push(relay);
-        return store.properties(relay.port());
+        return store.properties(relay.port(), database);
     }
 
     private int startPostgres() throws IOException {

@@ -7,7 +7,7 @@ import org.springframework.boot.data.redis.autoconfigure.observation.LettuceObse
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 
 /** The stores that are measured, with the properties that connect an application to each. */
-enum Store {
+public enum Store {
     POSTGRESQL("PostgreSQL"),
     MARIADB("MariaDB"),
     REDIS("Redis");
@@ -22,15 +22,17 @@ enum Store {
         this.label = label;
     }
 
-    String label() {
+    public String label() {
         return label;
     }
 
-    List<String> properties(int port) {
+    /** @param database ignored by Redis */
+    List<String> properties(int port, String database) {
         String address = Loopback.host() + ":" + port;
         return switch (this) {
-            case POSTGRESQL -> jdbc("jdbc:postgresql://" + address + "/postgres", "postgres");
-            case MARIADB -> jdbc("jdbc:mariadb://" + address + "/locks?createDatabaseIfNotExist=true", "root");
+            case POSTGRESQL -> jdbc("jdbc:postgresql://" + address + "/" + database, "postgres");
+            case MARIADB ->
+                jdbc("jdbc:mariadb://" + address + "/" + database + "?createDatabaseIfNotExist=true", "root");
             case REDIS ->
                 List.of(
                         "coordination.store=redis",

@@ -1,0 +1,46 @@
+package io.coordination.benchmarks.listeners;
+
+import io.coordination.annotation.CausalListener;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import java.util.stream.Stream;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** The starter's durable topic. Its listener is a bean of its own, so that an instance can lack it. */
+final class DurableTopic implements Contender {
+
+    static final String NAME = "orders";
+
+    private final CrossInstanceSynchronizer messages;
+    private final JdbcTemplate jdbc;
+
+    DurableTopic(CrossInstanceSynchronizer messages, JdbcTemplate jdbc) {
+        this.messages = messages;
+        this.jdbc = jdbc;
+    }
+
+    @Override
+    public void publish(Order order) {
+        var unused = messages.publish(NAME, order);
+    }
+
+    @Override
+    public boolean hasRows() {
+        return Stream.of("coordination_outbox", "coordination_outbox_log", "coordination_outbox_delivery")
+                .anyMatch(table -> !jdbc.queryForList("select 1 from " + table + " limit 1")
+                        .isEmpty());
+    }
+
+    static class Listener {
+
+        private final Shipping shipping;
+
+        Listener(Shipping shipping) {
+            this.shipping = shipping;
+        }
+
+        @CausalListener(topic = NAME, name = "shipping", oncePerApplication = true, key = "#order.customer")
+        void on(Order order) {
+            shipping.ship(order);
+        }
+    }
+}

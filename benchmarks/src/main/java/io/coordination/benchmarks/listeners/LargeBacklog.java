@@ -1,0 +1,159 @@
+package io.coordination.benchmarks.listeners;
+
+import io.coordination.benchmarks.listeners.Shipping.Progress;
+import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.Heap;
+import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.Spread;
+import io.coordination.benchmarks.stores.Instance;
+import io.coordination.benchmarks.stores.Instances;
+import io.coordination.benchmarks.stores.Servers;
+import io.coordination.benchmarks.stores.Store;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.LongStream;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Compares the heap and the rate of a listener that starts on a large backlog with those on a thousand rows. */
+final class LargeBacklog {
+
+    private static final int SMALL = 1_000;
+
+    /** Handling a million orders would take half an hour. */
+    private static final int MAXIMUM_HANDLED = 12 * SMALL;
+
+    private static final double BYTES_PER_MB = 1 << 20;
+
+    private static final String ROWS_OF_A_DEAD_OWNER = """
+            insert into coordination_outbox (id, application, owner, written_at, topic, payload)
+            select gen_random_uuid(), ?, 'dead/1', (extract(epoch from now()) * 1e6)::bigint - ? + n, ?,
+                encode(convert_to(format('{"id":%s,"customer":%s}', n, n), 'UTF8'), 'base64')
+            from generate_series(1, ?) n
+            """;
+
+    private enum Origin {
+        PUBLISHED("published"),
+        RELEASE_0_2("written by 0.2");
+
+        final String label;
+
+        Origin(String label) {
+            this.label = label;
+        }
+    }
+
+    private record Result(double firstCallSeconds, double firstRate, double slowestRate, double heapMegabytes) {}
+
+    private final Setup setup;
+    private final int size;
+
+    LargeBacklog(Setup setup, int size) {
+        if (size <= SMALL) {
+            throw new IllegalArgumentException("BACKLOG must be more than " + SMALL + ", but is " + size + ".");
+        }
+        this.setup = setup;
+        this.size = size;
+    }
+
+    void addTo(Page page, Goals goals) throws IOException, InterruptedException {
+        List<List<String>> rows = new ArrayList<>();
+        for (Origin origin : Origin.values()) {
+            Result small = measure(origin, SMALL);
+            Result large = measure(origin, size);
+            rows.add(row(origin, SMALL, small));
+            rows.add(row(origin, size, large));
+            String title = label(origin, size) + ": ";
+            goals.atLeast(
+                    title + "slowest thousand, ratio to a backlog of a thousand",
+                    0.9,
+                    Spread.of(List.of(large.slowestRate() / small.slowestRate())));
+            goals.atMost(
+                    title + "MB of heap more than for a thousand",
+                    1,
+                    Spread.of(List.of(large.heapMegabytes() - small.heapMegabytes())));
+        }
+        page.table(
+                "A large backlog on PostgreSQL",
+                List.of("", "first call, s", "first thousand per second", "slowest thousand per second", "heap, MB"),
+                rows);
+        page.paragraph(
+                "The rows wait while no instance runs. Those of 0.2 are written with SQL, and their owner is dead."
+                        + " Then one instance starts, and handles up to " + Spread.number(MAXIMUM_HANDLED)
+                        + " orders with one insert each. The first call counts from the begin of that start."
+                        + " The heap is the most that the instance and the delaying relay use after a collection, measured after each thousand."
+                        + " Each row is measured once.");
+    }
+
+    private static List<String> row(Origin origin, int orders, Result result) {
+        return List.of(
+                label(origin, orders),
+                Spread.number(result.firstCallSeconds()),
+                Spread.number(result.firstRate()),
+                Spread.number(result.slowestRate()),
+                Spread.number(result.heapMegabytes()));
+    }
+
+    private static String label(Origin origin, int orders) {
+        return Spread.number(orders) + " rows, " + origin.label;
+    }
+
+    private Result measure(Origin origin, int orders) throws IOException, InterruptedException {
+        String database = origin.name().toLowerCase(Locale.ROOT) + "_" + orders;
+        fill(database, origin, orders);
+        List<String> properties = setup.ours(Store.POSTGRESQL, Servers.DELAY, database);
+        long heapBefore = Heap.used();
+        long start = System.nanoTime();
+        Result result;
+        try (Instances instances = new Instances()) {
+            Shipping shipping = instances
+                    .start(properties, Shipping.class, DurableTopic.Listener.class)
+                    .bean(Shipping.class);
+            Progress first = shipping.await(SMALL);
+            double firstRate = Shop.perSecond(first.shipped(), first.latestCommit() - first.firstCall());
+            double slowestRate = firstRate;
+            long heap = Heap.used();
+            while (shipping.progress().shipped() + 2 * SMALL <= Math.min(orders, MAXIMUM_HANDLED)) {
+                // Begins at a commit after the collections, so that they do not count
+                Progress from = shipping.await(shipping.progress().shipped() + 1);
+                Progress to = shipping.await(from.shipped() + SMALL);
+                double rate = Shop.perSecond(to.shipped() - from.shipped(), to.latestCommit() - from.latestCommit());
+                slowestRate = Math.min(slowestRate, rate);
+                heap = Math.max(heap, Heap.used());
+            }
+            result = new Result(
+                    (first.firstCall() - start) / 1e9, firstRate, slowestRate, (heap - heapBefore) / BYTES_PER_MB);
+            long unused = shipping.countShipments();
+        }
+        System.out.println(label(origin, orders) + ": " + result);
+        return result;
+    }
+
+    private void fill(String database, Origin origin, int orders) throws IOException {
+        List<String> properties = setup.ours(Store.POSTGRESQL, Duration.ZERO, database);
+        // Creates the tables, and registers the listener
+        new Instance(properties, Shipping.class, DurableTopic.Listener.class).close();
+        try (Instances instances = new Instances()) {
+            switch (origin) {
+                case PUBLISHED -> publish(instances.start(properties, DurableTopic.class), orders);
+                case RELEASE_0_2 ->
+                    instances
+                            .start(setup.peer(Store.POSTGRESQL, Duration.ZERO, database))
+                            .bean(JdbcTemplate.class)
+                            .update(ROWS_OF_A_DEAD_OWNER, Setup.APPLICATION, orders, DurableTopic.NAME, orders);
+            }
+        }
+    }
+
+    private static void publish(Instance publisher, int orders) {
+        Contender topic = publisher.bean(Contender.class);
+        TransactionTemplate transaction = publisher.bean(TransactionTemplate.class);
+        for (long first = 1; first <= orders; first += SMALL) {
+            LongStream ids = LongStream.rangeClosed(first, Math.min(orders, first + SMALL - 1));
+            transaction.executeWithoutResult(status -> ids.forEach(id -> topic.publish(new Order(id, id))));
+        }
+    }
+}

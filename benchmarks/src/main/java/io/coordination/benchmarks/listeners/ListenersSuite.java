@@ -1,0 +1,250 @@
+package io.coordination.benchmarks.listeners;
+
+import com.github.kagkarlsson.scheduler.Scheduler;
+import io.coordination.benchmarks.loopback.Quiet;
+import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.Latencies;
+import io.coordination.benchmarks.report.Machine;
+import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.Spread;
+import io.coordination.benchmarks.stores.Instance;
+import io.coordination.benchmarks.stores.Instances;
+import io.coordination.benchmarks.stores.Servers;
+import io.coordination.benchmarks.stores.Store;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.springframework.modulith.events.ApplicationModuleListener;
+
+/**
+ * Measures listeners that run once for the application beside Spring Modulith, db-scheduler and direct calls. Environment
+ * variables: {@code THREADS}, the number of handler threads (4); {@code BACKLOG}, the size of a {@link LargeBacklog} (none).
+ */
+public final class ListenersSuite {
+
+    private static final List<Store> DATABASES = List.of(Store.POSTGRESQL, Store.MARIADB);
+    private static final String MODULITH = "PostgreSQL, Spring Modulith";
+    private static final String DB_SCHEDULER = "PostgreSQL, db-scheduler";
+
+    /** For each handler thread and each second of an iteration. */
+    private static final int ORDERS = 100;
+
+    private static final int FEW_KEYS = 20;
+
+    /** Iterations for each round, shared by all rows of the table of latencies. */
+    private static final int IDLE_ITERATIONS = 12;
+
+    private final int rounds;
+    private final Duration iteration;
+    private final int threads;
+    private final int orders;
+    private final int backlog;
+    private final Page page = new Page("Listeners that run once for the application");
+    private final Goals goals = new Goals();
+    private final Map<String, Shop> shops = new LinkedHashMap<>();
+
+    public ListenersSuite(int rounds, Duration iteration, Map<String, String> environment) {
+        this.rounds = rounds;
+        this.iteration = iteration;
+        this.threads = Integer.parseInt(environment.getOrDefault("THREADS", "4"));
+        this.orders = threads * (int) Math.max(2, ORDERS * iteration.toMillis() / 1_000);
+        this.backlog = Integer.parseInt(environment.getOrDefault("BACKLOG", "0"));
+    }
+
+    public Page run() throws Exception {
+        Quiet.please();
+        try (Servers servers = new Servers()) {
+            Setup setup = new Setup(servers, threads);
+            describe(setup);
+            try (Instances instances = new Instances()) {
+                startShops(setup, instances);
+                for (Shop shop : shops.values()) {
+                    Shop.Rates unused = shop.publishAndHandle(Handler.READ_AND_INSERT, 2 * orders);
+                }
+                verifyShops();
+                for (Handler handler : Handler.values()) {
+                    measureBacklog(handler);
+                }
+                for (Handler handler : Handler.values()) {
+                    measurePublishing(handler);
+                }
+                startPairs(setup, instances);
+                measureLatency();
+            }
+            if (backlog > 0) {
+                new LargeBacklog(setup, backlog).addTo(page, goals);
+            }
+        }
+        goals.addTo(page);
+        return page;
+    }
+
+    private void describe(Setup setup) {
+        page.list(
+                List.of(
+                        "The servers are those of [stores](stores.md): each answer takes " + Servers.DELAY.toMillis()
+                                + " ms, and the databases flush each commit.",
+                        "Each row is a Spring Boot application with its own database, a pool of " + setup.poolSize()
+                                + " connections, " + setup.publishers() + " publishing threads and " + threads
+                                + " handler threads. The starter also opens its usual connections beside the pool.",
+                        "The handler inserts a shipment, or first reads the order. A trial has " + orders
+                                + " orders. The run fails unless each order has exactly one shipment.",
+                        "**`oncePerApplication`** has `store: jdbc` and the default settings. Each order has its own key, unless the row says otherwise. The peers do not order messages.",
+                        "Spring Modulith " + Machine.version(ApplicationModuleListener.class)
+                                + " has its JDBC registry, `@ApplicationModuleListener` and `completion-mode: delete`. It records the handling in separate transactions, so a crash can repeat a call. Its backlog waits in memory.",
+                        "db-scheduler " + Machine.version(Scheduler.class)
+                                + " has `pollUsingLockAndFetch(1.0, 4.0)`. The publisher schedules a task in its transaction, and calls `triggerCheckForDueExecutions` after the commit. The task deletes its row in the handler's transaction.",
+                        "Direct calls are the limit: after the publisher's commit, a thread pool calls the handler in a transaction. They store no message."));
+    }
+
+    private void startShops(Setup setup, Instances instances) throws IOException {
+        Map<String, Instance> started = new LinkedHashMap<>();
+        for (Store store : DATABASES) {
+            List<String> ours = setup.ours(store, Servers.DELAY, "ours");
+            started.put(
+                    ours(store),
+                    instances.start(ours, Shipping.class, DurableTopic.class, DurableTopic.Listener.class));
+            if (store == Store.POSTGRESQL) {
+                started.put(MODULITH, instances.start(setup.modulith(), Shipping.class, ModulithEvents.class));
+                List<String> scheduler = setup.peer(store, Servers.DELAY, "scheduler");
+                started.put(DB_SCHEDULER, instances.start(scheduler, Shipping.class, ScheduledTasks.class));
+            }
+            List<String> direct = setup.peer(store, Servers.DELAY, "direct");
+            started.put(direct(store), instances.start(direct, Shipping.class, DirectCalls.class));
+        }
+        started.forEach((label, instance) -> shops.put(label, new Shop(instance, instance, setup.publishers())));
+    }
+
+    /** Applications of two instances, of which only one has the listener. */
+    private void startPairs(Setup setup, Instances instances) throws Exception {
+        for (Store store : DATABASES) {
+            List<String> properties = setup.ours(store, Servers.DELAY, "pair");
+            Instance listener = instances.start(properties, Shipping.class, DurableTopic.Listener.class);
+            Shop pair = new Shop(instances.start(properties, DurableTopic.class), listener, setup.publishers());
+            Shop.Rates unused = pair.publishAndHandle(Handler.INSERT, orders);
+            shops.put(onAnotherInstance(store), pair);
+        }
+        verifyShops();
+    }
+
+    private void measureBacklog(Handler handler) throws Exception {
+        Rates handled = new Rates("A backlog, " + handler.label);
+        for (int round = 0; round < rounds; round++) {
+            for (Map.Entry<String, Shop> entry : shops.entrySet()) {
+                Shop shop = entry.getValue();
+                handled.add(entry.getKey(), shop.handleBacklog(handler, orders, Shop.NEW_KEYS));
+                shop.verify();
+                if (entry.getKey().equals(ours(Store.POSTGRESQL))) {
+                    String label = entry.getKey() + ", " + FEW_KEYS + " keys";
+                    handled.add(label, shop.handleBacklog(handler, orders, id -> id % FEW_KEYS));
+                    shop.verify();
+                }
+            }
+        }
+        List<List<String>> rows = handled.labels().stream()
+                .map(label -> List.of(label, handled.of(label).inWords()))
+                .toList();
+        page.table(handled.title(), List.of("", "handled per second"), rows);
+        if (handler == Handler.INSERT) {
+            page.paragraph(
+                    "Each publisher writes its share of the orders in one transaction, and all commit together. The time runs from those commits to the last commit of the handler.");
+        }
+        addGoals(handled);
+    }
+
+    private void measurePublishing(Handler handler) throws Exception {
+        Rates handled = new Rates("From publishing to handled, " + handler.label);
+        Rates published = new Rates("Publishing, " + handler.label);
+        for (int round = 0; round < rounds; round++) {
+            for (Map.Entry<String, Shop> entry : shops.entrySet()) {
+                Shop.Rates rates = entry.getValue().publishAndHandle(handler, orders);
+                published.add(entry.getKey(), rates.published());
+                handled.add(entry.getKey(), rates.handled());
+                entry.getValue().verify();
+            }
+        }
+        List<List<String>> rows = handled.labels().stream()
+                .map(label -> List.of(
+                        label, handled.of(label).inWords(), published.of(label).inWords()))
+                .toList();
+        page.table(handled.title(), List.of("", "handled per second", "published per second"), rows);
+        if (handler == Handler.INSERT) {
+            page.paragraph(
+                    "Each transaction of a publisher inserts one order and publishes it. The time runs from the first of them to the last commit of the handler, or of a publisher.");
+        }
+        addGoals(handled);
+    }
+
+    private void addGoals(Rates handled) {
+        String ours = ours(Store.POSTGRESQL);
+        String title = handled.title() + ", PostgreSQL: ratio to ";
+        goals.atLeast(title + "Spring Modulith", 1, handled.ratio(ours, MODULITH));
+        goals.atLeast(title + "db-scheduler", 1, handled.ratio(ours, DB_SCHEDULER));
+        for (Store store : DATABASES) {
+            goals.atLeast(
+                    handled.title() + ", " + store.label() + ": ratio to direct calls",
+                    0.7,
+                    handled.ratio(ours(store), direct(store)));
+        }
+    }
+
+    private void measureLatency() throws InterruptedException {
+        Map<String, Latencies> latencies = new LinkedHashMap<>();
+        shops.keySet().forEach(label -> latencies.put(label, new Latencies()));
+        List<String> turns = new ArrayList<>(shops.keySet());
+        long length = iteration.toNanos() * rounds * IDLE_ITERATIONS;
+        long start = System.nanoTime();
+        do {
+            // A fixed order could keep step with a contender's polling
+            Collections.shuffle(turns);
+            for (String label : turns) {
+                Objects.requireNonNull(latencies.get(label))
+                        .add(Objects.requireNonNull(shops.get(label)).latency());
+            }
+        } while (System.nanoTime() - start < length);
+        verifyShops();
+        List<List<String>> rows = new ArrayList<>();
+        latencies.forEach((label, samples) -> rows.add(List.of(
+                label,
+                Spread.number(millis(samples, 0.5)),
+                Spread.number(millis(samples, 0.99)),
+                Integer.toString(samples.count()))));
+        page.table(
+                "From commit to handler when idle", List.of("", "median, ms", "99th percentile, ms", "orders"), rows);
+        page.paragraph(
+                "The rows take turns in a random order, with one message at a time. The time begins before the publisher sends its commit, so it includes that flush. It ends at the first line of the handler.");
+        for (Store store : DATABASES) {
+            for (String label : List.of(ours(store), onAnotherInstance(store))) {
+                double median = millis(Objects.requireNonNull(latencies.get(label)), 0.5);
+                goals.atMost("Idle, " + label.replace("**", "") + ": median, ms", 20, Spread.of(List.of(median)));
+            }
+        }
+    }
+
+    private void verifyShops() throws InterruptedException {
+        for (Shop shop : shops.values()) {
+            shop.verify();
+        }
+    }
+
+    private static double millis(Latencies samples, double share) {
+        return Latencies.micros(List.of(samples), share) / 1_000;
+    }
+
+    private static String ours(Store store) {
+        return store.label() + ", **`oncePerApplication`**";
+    }
+
+    private static String onAnotherInstance(Store store) {
+        return ours(store) + " on another instance";
+    }
+
+    private static String direct(Store store) {
+        return store.label() + ", direct calls";
+    }
+}

@@ -1,0 +1,30 @@
+package io.coordination.benchmarks.listeners;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.autoconfigure.AutoConfigurationImportFilter;
+import org.springframework.boot.autoconfigure.AutoConfigurationMetadata;
+import org.springframework.context.EnvironmentAware;
+import org.springframework.core.env.Environment;
+
+/** Keeps Spring Modulith out of the applications that do not ask for it, in all benchmarks. It has no such switch itself. */
+final class ModulithFilter implements AutoConfigurationImportFilter, EnvironmentAware {
+
+    static final String PROPERTY = "benchmark.modulith";
+
+    private boolean isEnabled;
+
+    @Override
+    public void setEnvironment(Environment environment) {
+        isEnabled = environment.getProperty(PROPERTY, Boolean.class, false);
+    }
+
+    @Override
+    public boolean[] match(@Nullable String[] classes, AutoConfigurationMetadata metadata) {
+        boolean[] matches = new boolean[classes.length];
+        for (int i = 0; i < classes.length; i++) {
+            String name = classes[i];
+            matches[i] = isEnabled || name == null || !name.startsWith("org.springframework.modulith.");
+        }
+        return matches;
+    }
+}

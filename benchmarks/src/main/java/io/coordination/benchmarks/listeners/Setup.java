@@ -1,0 +1,58 @@
+package io.coordination.benchmarks.listeners;
+
+import io.coordination.benchmarks.stores.Servers;
+import io.coordination.benchmarks.stores.Store;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The properties of the applications. All have the same threads and pool.
+ *
+ * @param threads that call the handler
+ */
+record Setup(Servers servers, int threads) {
+
+    static final String APPLICATION = "shop";
+
+    int publishers() {
+        return 2 * threads;
+    }
+
+    /** No contender waits for a connection. */
+    int poolSize() {
+        return 4 * threads;
+    }
+
+    List<String> ours(Store store, Duration delay, String database) throws IOException {
+        List<String> properties = common(store, delay, database);
+        properties.add("coordination.messages.topics." + DurableTopic.NAME + ".publish=durable");
+        properties.add("coordination.messages.topics." + DurableTopic.NAME + ".concurrency=" + threads);
+        return properties;
+    }
+
+    /** The starter does not use the database of this application. */
+    List<String> peer(Store store, Duration delay, String database) throws IOException {
+        List<String> properties = common(store, delay, database);
+        properties.removeIf(property -> property.startsWith("coordination."));
+        properties.add("coordination.store=local");
+        return properties;
+    }
+
+    List<String> modulith() throws IOException {
+        List<String> properties = peer(Store.POSTGRESQL, Servers.DELAY, "modulith");
+        properties.add(ModulithFilter.PROPERTY + "=true");
+        properties.add("spring.modulith.events.completion-mode=delete");
+        properties.add("spring.task.execution.pool.core-size=" + threads);
+        return properties;
+    }
+
+    private List<String> common(Store store, Duration delay, String database) throws IOException {
+        List<String> properties = new ArrayList<>(servers.properties(store, delay, database));
+        properties.add("spring.application.name=" + APPLICATION);
+        properties.add("spring.datasource.hikari.maximum-pool-size=" + poolSize());
+        properties.add("benchmark.threads=" + threads);
+        return properties;
+    }
+}

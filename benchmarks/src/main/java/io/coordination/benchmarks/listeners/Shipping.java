@@ -1,0 +1,85 @@
+package io.coordination.benchmarks.listeners;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** The bean that every contender calls for each order, in a transaction. It records when calls begin and commit. */
+final class Shipping {
+
+    /** Ends a run in which no order is shipped any more. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+    /** The times are readings of {@link System#nanoTime}. */
+    record Progress(long shipped, long firstCall, long latestCall, long latestCommit) {}
+
+    private final JdbcTemplate jdbc;
+    private volatile Handler handler = Handler.INSERT;
+    private long calls;
+    private long shipped;
+    private long awaited;
+    private long firstCall;
+    private long latestCall;
+    private long latestCommit;
+
+    Shipping(JdbcTemplate jdbc) {
+        this.jdbc = jdbc;
+        // No unique key, so that a repeated call shows
+        jdbc.execute("create table if not exists shipment (order_id bigint not null, address varchar(100) not null)");
+        jdbc.execute("create table if not exists orders (id bigint primary key, address varchar(100) not null)");
+    }
+
+    void use(Handler handler) {
+        this.handler = handler;
+    }
+
+    void ship(Order order) {
+        called();
+        handler.run(jdbc, order);
+        AfterCommit.run(this::committed);
+    }
+
+    private synchronized void called() {
+        latestCall = System.nanoTime();
+        if (calls++ == 0) {
+            firstCall = latestCall;
+        }
+    }
+
+    private synchronized void committed() {
+        latestCommit = System.nanoTime();
+        if (++shipped == awaited) {
+            notifyAll();
+        }
+    }
+
+    /** Waits until so many calls have committed since the start. For one thread. */
+    synchronized Progress await(long total) throws InterruptedException {
+        awaited = total;
+        while (shipped < total) {
+            long before = shipped;
+            TimeUnit.NANOSECONDS.timedWait(this, TIMEOUT.toNanos());
+            if (shipped == before) {
+                throw new IllegalStateException(total + " orders must be shipped, but it stopped at " + shipped + ".");
+            }
+        }
+        return progress();
+    }
+
+    synchronized Progress progress() {
+        return new Progress(shipped, firstCall, latestCall, latestCommit);
+    }
+
+    /** {@return the number of shipments} Fails if an order has several. */
+    long countShipments() {
+        return Objects.requireNonNull(jdbc.queryForObject(
+                "select count(*), count(distinct order_id) from shipment", (row, number) -> {
+                    if (row.getLong(1) != row.getLong(2)) {
+                        throw new IllegalStateException("Each order must be shipped once, but there are "
+                                + row.getLong(1) + " shipments of " + row.getLong(2) + " orders.");
+                    }
+                    return row.getLong(1);
+                }));
+    }
+}

@@ -1,0 +1,129 @@
+package io.coordination.benchmarks.listeners;
+
+import io.coordination.benchmarks.loopback.Patience;
+import io.coordination.benchmarks.stores.Instance;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.LongStream;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** The application of one contender, and the ways to load it with orders. For one thread. */
+final class Shop {
+
+    /** Gives each order its own key. */
+    static final LongUnaryOperator NEW_KEYS = id -> id;
+
+    private static final String INSERT_ORDER = "insert into orders (id, address) values (?, '1 Main Street')";
+
+    /** Orders per second, each from the start of the trial. */
+    record Rates(double published, double handled) {}
+
+    private final Contender contender;
+    private final JdbcTemplate jdbc;
+    private final TransactionTemplate transaction;
+    private final Shipping shipping;
+    private final int publishers;
+    private final AtomicLong lastId = new AtomicLong();
+
+    Shop(Instance publisher, Instance listener, int publishers) {
+        this.contender = publisher.bean(Contender.class);
+        this.jdbc = publisher.bean(JdbcTemplate.class);
+        this.transaction = publisher.bean(TransactionTemplate.class);
+        this.shipping = listener.bean(Shipping.class);
+        this.publishers = publishers;
+    }
+
+    /**
+     * Publishes all orders in a few transactions that commit together, so that no contender can work ahead.
+     *
+     * @param keyOfOrder gets the id
+     * @return orders per second, from those commits to the last commit of the handler
+     */
+    double handleBacklog(Handler handler, int orders, LongUnaryOperator keyOfOrder)
+            throws InterruptedException, ExecutionException {
+        shipping.use(handler);
+        int share = orders / publishers;
+        Phaser written = new Phaser(publishers);
+        AtomicLong start = new AtomicLong(Long.MAX_VALUE);
+        inEachPublisher(() -> transaction.executeWithoutResult(status -> {
+            try {
+                long first = lastId.getAndAdd(share) + 1;
+                List<Long> ids = LongStream.range(first, first + share).boxed().toList();
+                jdbc.batchUpdate(INSERT_ORDER, ids, share, (statement, id) -> statement.setLong(1, id));
+                ids.forEach(id -> contender.publish(new Order(id, keyOfOrder.applyAsLong(id))));
+            } finally {
+                written.arriveAndAwaitAdvance();
+            }
+            start.accumulateAndGet(System.nanoTime(), Math::min);
+        }));
+        return perSecond((long) share * publishers, shipping.await(lastId.get()).latestCommit() - start.get());
+    }
+
+    /** Publishes each order in its own transaction, without a pause. */
+    Rates publishAndHandle(Handler handler, int orders) throws InterruptedException, ExecutionException {
+        shipping.use(handler);
+        AtomicInteger left = new AtomicInteger(orders);
+        long start = System.nanoTime();
+        inEachPublisher(() -> {
+            while (left.getAndDecrement() > 0) {
+                long unused = sell();
+            }
+        });
+        long published = System.nanoTime();
+        long handled = shipping.await(lastId.get()).latestCommit();
+        return new Rates(perSecond(orders, published - start), perSecond(orders, handled - start));
+    }
+
+    /** {@return the nanoseconds from the begin of one order's commit to the call of its handler} */
+    long latency() throws InterruptedException {
+        shipping.use(Handler.INSERT);
+        long commit = sell();
+        return shipping.await(lastId.get()).latestCall() - commit;
+    }
+
+    /** Waits until the contender has cleaned up, which would slow the next one down. Then checks the shipments. */
+    void verify() throws InterruptedException {
+        Patience.until(() -> !contender.hasRows(), "the rows of handled messages are deleted");
+        long shipments = shipping.countShipments();
+        if (shipments != lastId.get()) {
+            throw new IllegalStateException(lastId + " orders must be shipped, but " + shipments + " are.");
+        }
+    }
+
+    static double perSecond(long orders, long nanos) {
+        return orders * 1e9 / nanos;
+    }
+
+    /** {@return when the commit began} */
+    private long sell() {
+        return Objects.requireNonNull(transaction.execute(status -> {
+            long id = lastId.incrementAndGet();
+            jdbc.update(INSERT_ORDER, id);
+            contender.publish(new Order(id, NEW_KEYS.applyAsLong(id)));
+            return System.nanoTime();
+        }));
+    }
+
+    private void inEachPublisher(Runnable work) throws InterruptedException, ExecutionException {
+        ExecutorService threads = Executors.newFixedThreadPool(publishers);
+        try {
+            List<Callable<Object>> calls = Collections.nCopies(publishers, Executors.callable(work));
+            for (Future<Object> call : threads.invokeAll(calls)) {
+                call.get();
+            }
+        } finally {
+            threads.shutdown();
+        }
+    }
+}
