@@ -1,6 +1,7 @@
 package io.coordination.spring.autoconfigure;
 
 import io.coordination.lock.DistributedLockManager;
+import io.coordination.spring.metrics.BacklogMeters;
 import io.coordination.spring.metrics.ElectionMeters;
 import io.coordination.spring.metrics.LockMeters;
 import io.coordination.spring.metrics.MessageMeters;
@@ -62,6 +63,11 @@ public final class CoordinationMetricsAutoConfiguration {
     @ConditionalOnMissingBean
     StateMeters coordinationStateMeters(ObjectProvider<ObservationRegistry> observations) {
         return new StateMeters(SingletonSupplier.of(() -> observations.getIfUnique(() -> ObservationRegistry.NOOP)));
+    }
+
+    @Bean
+    BacklogMeters coordinationBacklogMeters(OwnProcess own, BeanFactory beans) {
+        return new BacklogMeters(beans, own.time(), own.scheduler());
     }
 
     /** Only listed instances have meters of their own: workers come and go. */

@@ -45,8 +45,8 @@ record Meters(MeterRegistry registry, String prefix, Tags tags) {
         return Timer.builder(prefix + name).description(description).tags(tags).register(registry);
     }
 
-    <T> void gauge(String name, String description, T source, ToDoubleFunction<T> value) {
-        Gauge.builder(prefix + name, source, value)
+    <T> Gauge gauge(String name, String description, T source, ToDoubleFunction<T> value) {
+        return Gauge.builder(prefix + name, source, value)
                 .description(description)
                 .tags(tags)
                 .register(registry);
@@ -60,8 +60,8 @@ record Meters(MeterRegistry registry, String prefix, Tags tags) {
                 .register(registry);
     }
 
-    <T> void nanos(String name, String description, T source, ToDoubleFunction<T> nanos) {
-        TimeGauge.builder(prefix + name, source, TimeUnit.NANOSECONDS, nanos)
+    <T> Gauge nanos(String name, String description, T source, ToDoubleFunction<T> nanos) {
+        return TimeGauge.builder(prefix + name, source, TimeUnit.NANOSECONDS, nanos)
                 .description(description)
                 .tags(tags)
                 .register(registry);

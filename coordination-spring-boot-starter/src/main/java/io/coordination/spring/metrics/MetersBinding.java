@@ -64,13 +64,14 @@ public final class MetersBinding implements SmartInitializingSingleton {
         beans.getBean(MessageMeters.class).bindTo(registry);
         ifUnique(CrossInstanceSynchronizer.class, it -> new MessageGauges(it, listed).bindTo(registry));
         Meters meters = new Meters(registry, MessageMeters.PREFIX);
+        BacklogMeters backlogs = beans.getBeanProvider(BacklogMeters.class).getIfAvailable();
         ifUnique(
                 KeptDeadLetters.class,
                 kept -> meters.gauge(
                         "dead.letters.kept",
                         "Dead letters that can be given again",
                         kept,
-                        it -> it.letters().size()));
+                        it -> it.inMemory().size() + (backlogs == null ? 0 : backlogs.deadLetters())));
         ifUnique(
                 Outbox.class,
                 outbox -> meters.gauge(
