@@ -227,6 +227,51 @@ tests:
         eval_time: 17m
         exp_samples: []
 
+  - name: a dead letter is stored, outlasts the instance that failed, and is redelivered
+    interval: 15s
+    input_series:
+      - series: 'coordination_messages_dead_letters_stored{job="shop", instance="shop-0", topic="sales", listener="shipping"}'
+        values: '0x20 1x20 stale'
+      - series: 'coordination_messages_dead_letters_stored{job="shop", instance="shop-1", topic="sales", listener="shipping"}'
+        values: '0x20 1x100 0x20'
+      # This one cannot reach the database
+      - series: 'coordination_messages_dead_letters_stored{job="shop", instance="shop-2", topic="sales", listener="shipping"}'
+        values: '_x114 NaN NaN NaN NaN stale'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 4m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 29m
+        exp_samples:
+          - labels: 'ALERTS{alertname="CoordinationDeadLettersStored", alertstate="firing", severity="warning", job="shop", topic="sales", listener="shipping"}'
+            value: 1
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 32m
+        exp_samples: []
+
+  - name: one listener has no instance until it is retired, and another is busy but keeps up
+    interval: 15s
+    input_series:
+      - series: 'coordination_messages_backlog_age_seconds{job="shop", instance="shop-0", topic="sales", listener="shipping"}'
+        values: '0+15x60 stale'
+      - series: 'coordination_messages_backlog_age_seconds{job="shop", instance="shop-0", topic="sales", listener="mail"}'
+        values: '200x80'
+      - series: 'coordination_messages_backlog_age_seconds{job="shop", instance="shop-1", topic="sales", listener="mail"}'
+        values: '200x80'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 5m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 8m
+        exp_samples:
+          - labels: 'ALERTS{alertname="CoordinationBacklogOld", alertstate="firing", severity="warning", job="shop", topic="sales", listener="shipping"}'
+            value: 1
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 17m
+        exp_samples: []
+
   - name: an instance dies whose last messages had reached only some of the others
     interval: 15s
     input_series:

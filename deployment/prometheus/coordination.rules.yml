@@ -118,6 +118,29 @@ groups:
             message again.
           runbook: docs/operating.md#coordinationmessagenothandled
 
+      - alert: CoordinationDeadLettersStored
+        # All instances report the same figures, so the rule takes the maximum and not the sum.
+        expr: max by (job, topic, listener) (coordination_messages_dead_letters_stored) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The listener "{{ $labels.listener }}" of {{ $labels.job }} has {{ $value }} stored dead letters of the topic "{{ $labels.topic }}"'
+          description: >-
+            They stay until an operator redelivers or discards them. /actuator/coordinationpage shows the messages and their failures.
+          runbook: docs/operating.md#coordinationdeadlettersstored
+
+      - alert: CoordinationBacklogOld
+        expr: max by (job, topic, listener) (coordination_messages_backlog_age_seconds) > 300
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'A message of the topic "{{ $labels.topic }}" has waited {{ $value | humanizeDuration }} for the listener "{{ $labels.listener }}" of {{ $labels.job }}'
+          description: >-
+            The section "durable" of /actuator/coordination names the instances that have the listener. If there is none, start one, or retire
+            the listener. Otherwise it fails, hangs or is too slow.
+          runbook: docs/operating.md#coordinationbacklogold
+
       - alert: CoordinationMessagesSkipped
         # One that has just started was not given what others published before. That is no news.
         expr: |

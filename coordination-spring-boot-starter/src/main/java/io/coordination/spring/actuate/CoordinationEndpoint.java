@@ -17,7 +17,7 @@ import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 
-/** Shows locks, operations, messages, states and elections of this instance. Read-only. */
+/** Shows locks, operations, messages, states and elections of this instance, and the durable listeners of the application. Read-only. */
 @Endpoint(id = "coordination", defaultAccess = Access.READ_ONLY)
 public final class CoordinationEndpoint {
 
@@ -32,7 +32,9 @@ public final class CoordinationEndpoint {
     private final @Nullable MessagesView messages;
     private final @Nullable InstanceCoordinator coordinator;
     private final @Nullable StatesView states;
+    private final @Nullable DurableView durable;
 
+    /** An endpoint without durable listeners. */
     public CoordinationEndpoint(
             CoordinationNode node,
             DistributedLockManager locks,
@@ -42,6 +44,19 @@ public final class CoordinationEndpoint {
             @Nullable MessagesView messages,
             @Nullable InstanceCoordinator coordinator,
             @Nullable StatesView states) {
+        this(node, locks, history, peers, operations, messages, coordinator, states, null);
+    }
+
+    public CoordinationEndpoint(
+            CoordinationNode node,
+            DistributedLockManager locks,
+            LockHistory history,
+            @Nullable PeerStatus peers,
+            @Nullable OperationsView operations,
+            @Nullable MessagesView messages,
+            @Nullable InstanceCoordinator coordinator,
+            @Nullable StatesView states,
+            @Nullable DurableView durable) {
         this.node = node;
         this.locks = locks;
         this.history = history;
@@ -50,6 +65,7 @@ public final class CoordinationEndpoint {
         this.messages = messages;
         this.coordinator = coordinator;
         this.states = states;
+        this.durable = durable;
     }
 
     /**
@@ -58,11 +74,7 @@ public final class CoordinationEndpoint {
      */
     @ReadOperation
     public CoordinationReport report(@Nullable String name, @Nullable Integer limit) {
-        int most = limit == null ? DEFAULT_LIMIT : limit;
-        if (most < 1 || most > LARGEST_LIMIT) {
-            String reason = "limit is 1 to " + LARGEST_LIMIT + ", but was " + most + ".";
-            throw new InvalidEndpointRequestException(reason, reason);
-        }
+        int most = rows(limit);
         List<LockStatus> all = locks.locks();
         LockTotals now = LockTotals.of(all);
         return new CoordinationReport(
@@ -79,7 +91,18 @@ public final class CoordinationEndpoint {
                 coordinator == null ? null : elections(coordinator, name, most),
                 states == null ? null : states.states(name, most),
                 states == null ? null : states.connections(name, most),
-                permits(name, most));
+                permits(name, most),
+                durable == null ? null : durable.report(name, most));
+    }
+
+    /** Checks the parameter {@code limit} of a request. */
+    static int rows(@Nullable Integer limit) {
+        int most = limit == null ? DEFAULT_LIMIT : limit;
+        if (most < 1 || most > LARGEST_LIMIT) {
+            String reason = "limit must be 1 to " + LARGEST_LIMIT + ", but was " + most + ".";
+            throw new InvalidEndpointRequestException(reason, reason);
+        }
+        return most;
     }
 
     private @Nullable List<PermitsRow> permits(@Nullable String name, int maximum) {

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param connections of all instances, those of this one first
  * @param elections absent without a coordinator, or with several
  * @param permits locks with several permits that this instance holds or waits for; absent if there is none
+ * @param durable the listeners of durable topics in the whole application; absent without a durable topic
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record CoordinationReport(
@@ -43,9 +44,10 @@ public record CoordinationReport(
         @Nullable List<ElectionRow> elections,
         @Nullable List<StateRow> states,
         @Nullable List<ConnectionRow> connections,
-        @Nullable List<PermitsRow> permits) {
+        @Nullable List<PermitsRow> permits,
+        @Nullable DurableReport durable) {
 
-    /** A report without permits. */
+    /** A report without permits and durable listeners. */
     public CoordinationReport(
             String node,
             String scope,
@@ -74,6 +76,7 @@ public record CoordinationReport(
                 elections,
                 states,
                 connections,
+                null,
                 null);
     }
 

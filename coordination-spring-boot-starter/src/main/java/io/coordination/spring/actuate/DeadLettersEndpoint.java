@@ -3,32 +3,49 @@ package io.coordination.spring.actuate;
 import io.coordination.causal.DeadLetter;
 import io.coordination.causal.KeptDeadLetters;
 import io.coordination.causal.MessageRefusedException;
+import io.coordination.spring.actuate.DurableOrders.Result;
+import io.coordination.spring.actuate.DurableOrders.StoredLetters;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * Passes dead letters to their subscriber again, by order of an operator. Each instance does so for its own subscribers only. Each order is logged and published as
- * an audit event of type {@value #AUDIT_TYPE}.
+ * Passes dead letters to their subscriber again, by order of an operator. Any instance lists, redelivers and discards the stored dead letters of durable topics.
+ * Other dead letters are only in the memory of the instance that failed. Each order is logged and published as an audit event of type {@value #AUDIT_TYPE} or
+ * {@code DEAD_LETTERS_DISCARDED}.
  */
 @Endpoint(id = "deadletters", defaultAccess = Access.NONE)
 public final class DeadLettersEndpoint {
 
-    static final String AUDIT_TYPE = "DEAD_LETTERS_GIVEN_AGAIN";
+    static final String AUDIT_TYPE = DurableOrders.REDELIVER_AUDIT_TYPE;
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.causal");
 
+    private static final String NOT_DURABLE = "This instance has no durable topic, so it knows no stored dead letters.";
+
     private final KeptDeadLetters letters;
     private final ApplicationEventPublisher events;
+    private final @Nullable DurableOrders stored;
 
+    /** An endpoint that neither lists nor discards dead letters. */
     public DeadLettersEndpoint(KeptDeadLetters letters, ApplicationEventPublisher events) {
+        this(letters, events, null);
+    }
+
+    /** @param stored null without a durable topic */
+    public DeadLettersEndpoint(
+            KeptDeadLetters letters, ApplicationEventPublisher events, @Nullable DurableOrders stored) {
+        this.stored = stored;
         this.letters = letters;
         this.events = events;
     }
@@ -36,16 +53,52 @@ public final class DeadLettersEndpoint {
     /** The result of the order. */
     public record GivenAgain(int given, String outcome) {}
 
+    /** The result of the order. */
+    public record Discarded(int discarded, String outcome) {}
+
     /**
-     * @param message the id of a message; null for all dead letters of the subscriber
+     * Lists the stored dead letters.
+     *
+     * @param subscriber null for all
+     * @param limit 1 to 1,000; null for 100
+     */
+    @ReadOperation
+    public StoredLetters list(@Nullable String subscriber, @Nullable Integer limit) {
+        int maximum = CoordinationEndpoint.rows(limit);
+        return stored == null ? new StoredLetters(null, NOT_DURABLE) : stored.list(subscriber, maximum);
+    }
+
+    /**
+     * Deletes stored dead letters. A request must ask for all of them explicitly, so that a mistyped parameter deletes none.
+     *
+     * @param id of a stored dead letter
+     * @param all true instead of an id, for all dead letters of the subscriber
+     */
+    @DeleteOperation
+    public Discarded discard(String subscriber, @Nullable String id, @Nullable Boolean all, SecurityContext security) {
+        if (Boolean.TRUE.equals(all) == (id != null)) {
+            String reason = "The request must have either the parameter id or all=true.";
+            throw new InvalidEndpointRequestException(reason, reason);
+        }
+        Result result = stored == null ? new Result(0, NOT_DURABLE) : stored.discard(subscriber, id, Operator.of(security));
+        return new Discarded(result.count(), result.outcome());
+    }
+
+    /**
+     * @param message the id of a message, or of a stored dead letter; null for all dead letters of the subscriber
      * @return how many letters were passed on. Section "messages" of the coordination endpoint shows whether they are handled.
      */
     @WriteOperation
     public GivenAgain giveAgain(String subscriber, @Nullable String message, SecurityContext security) {
-        List<DeadLetter> wanted = letters.letters().stream()
+        List<DeadLetter> kept = stored == null ? letters.letters() : letters.inMemory();
+        List<DeadLetter> wanted = kept.stream()
                 .filter(letter -> letter.subscriber().equals(subscriber))
                 .filter(letter -> message == null || letter.id().toString().equals(message))
                 .toList();
+        if (wanted.isEmpty() && stored != null) {
+            Result result = stored.redeliver(subscriber, message, Operator.of(security));
+            return new GivenAgain(result.count(), result.outcome());
+        }
         if (wanted.isEmpty()) {
             return new GivenAgain(
                     0, "This instance keeps no such dead letter. Ask the one whose subscriber has not handled it.");

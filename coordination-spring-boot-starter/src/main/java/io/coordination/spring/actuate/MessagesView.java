@@ -71,7 +71,7 @@ public final class MessagesView {
         return behind.isEmpty() ? "" : "; went on without " + behind + ", which was silent or behind for too long";
     }
 
-    private static boolean isNamed(@Nullable String name, String subscriber, String topic) {
+    static boolean isNamed(@Nullable String name, String subscriber, String topic) {
         return name == null || name.equals(subscriber) || name.equals(topic);
     }
 }

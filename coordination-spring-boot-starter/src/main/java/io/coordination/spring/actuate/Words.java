@@ -1,5 +1,6 @@
 package io.coordination.spring.actuate;
 
+import java.time.Duration;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,23 @@ final class Words {
         }
         String message = failure.getMessage();
         String type = failure.getClass().getName();
-        String text = message == null ? type : type + ": " + message;
+        return shortened(message == null ? type : type + ": " + message);
+    }
+
+    static String shortened(String text) {
         return text.length() <= LONGEST_FAILURE ? text : text.substring(0, LONGEST_FAILURE - 1) + "…";
+    }
+
+    /** Text from a request must not begin a line of its own in the log. */
+    static String oneLine(String text) {
+        return text.replaceAll("\\p{Cntrl}", " ");
+    }
+
+    static String databaseFailure(Throwable failure, boolean hideData) {
+        return "The database call has failed: " + (hideData ? failure.getClass().getName() : of(failure));
+    }
+
+    static String noAnswerWithin(Duration timeout) {
+        return "The database did not answer within " + timeout.toSeconds() + " s.";
     }
 }

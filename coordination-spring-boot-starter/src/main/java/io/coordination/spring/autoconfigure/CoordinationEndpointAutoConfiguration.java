@@ -1,9 +1,11 @@
 package io.coordination.spring.autoconfigure;
 
+import io.coordination.durable.DurableListeners;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.spring.actuate.CoordinationEndpoint;
 import io.coordination.spring.actuate.CoordinationNode;
+import io.coordination.spring.actuate.DurableView;
 import io.coordination.spring.actuate.LockHistory;
 import io.coordination.spring.actuate.MessageHistory;
 import io.coordination.spring.actuate.MessagesView;
@@ -56,7 +58,11 @@ public final class CoordinationEndpointAutoConfiguration {
             ObjectProvider<OperationsView> operations,
             ObjectProvider<MessagesView> messages,
             ObjectProvider<InstanceCoordinator> coordinators,
-            ObjectProvider<StatesView> states) {
+            ObjectProvider<StatesView> states,
+            ObjectProvider<DurableListeners> durable,
+            TimeSource time,
+            CoordinationProperties properties) {
+        DurableListeners listeners = durable.getIfUnique();
         return new CoordinationEndpoint(
                 node,
                 locks,
@@ -65,6 +71,9 @@ public final class CoordinationEndpointAutoConfiguration {
                 operations.getIfAvailable(),
                 messages.getIfAvailable(),
                 coordinators.getIfUnique(),
-                states.getIfAvailable());
+                states.getIfAvailable(),
+                listeners == null
+                        ? null
+                        : new DurableView(listeners, time, properties.page().hideData()));
     }
 }

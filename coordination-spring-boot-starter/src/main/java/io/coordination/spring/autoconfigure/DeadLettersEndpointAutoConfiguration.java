@@ -1,7 +1,10 @@
 package io.coordination.spring.autoconfigure;
 
 import io.coordination.causal.KeptDeadLetters;
+import io.coordination.durable.DurableListeners;
 import io.coordination.spring.actuate.DeadLettersEndpoint;
+import io.coordination.spring.actuate.DurableOrders;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -20,7 +23,17 @@ public final class DeadLettersEndpointAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    DeadLettersEndpoint coordinationDeadLettersEndpoint(KeptDeadLetters letters, ApplicationEventPublisher events) {
-        return new DeadLettersEndpoint(letters, events);
+    DeadLettersEndpoint coordinationDeadLettersEndpoint(
+            KeptDeadLetters letters,
+            ApplicationEventPublisher events,
+            ObjectProvider<DurableListeners> durable,
+            CoordinationProperties properties) {
+        DurableListeners listeners = durable.getIfUnique();
+        return new DeadLettersEndpoint(
+                letters,
+                events,
+                listeners == null
+                        ? null
+                        : new DurableOrders(listeners, events, properties.page().hideData()));
     }
 }

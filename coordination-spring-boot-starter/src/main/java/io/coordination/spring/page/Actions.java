@@ -10,6 +10,7 @@ import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.Operation;
 import io.coordination.operation.RollbackReport;
 import io.coordination.spring.actuate.DeadLettersEndpoint;
+import io.coordination.spring.actuate.DurableOrders;
 import io.coordination.spring.actuate.LockReleaseEndpoint;
 import io.coordination.spring.actuate.Operator;
 import io.coordination.spring.page.Snapshot.Action;
@@ -26,14 +27,17 @@ import org.springframework.context.ApplicationContext;
  * Carries out the orders of operators at this instance.
  *
  * @param token only readers of the page know it, so another site cannot forge an order; null if actions are off
+ * @param durable null without a durable topic
  */
 record Actions(
         ApplicationContext beans,
         DistributedLockManager locks,
         Timeline timeline,
         PageSettings settings,
-        @Nullable String token) {
+        @Nullable String token,
+        @Nullable DurableOrders durable) {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.page");
+    private static final String UNKNOWN = "Refused: there is no such action.";
 
     /** Returns the outcome, for people. */
     String run(Action action, String user) {
@@ -54,11 +58,28 @@ record Actions(
             case Action.RELEASE -> release(action.target(), operator);
             case Action.STEP_DOWN -> stepDown(action.target());
             case Action.GIVE_AGAIN ->
-                new DeadLettersEndpoint(beans.getBean(KeptDeadLetters.class), beans)
+                new DeadLettersEndpoint(beans.getBean(KeptDeadLetters.class), beans, durable)
                         .giveAgain(action.target(), null, operator)
                         .outcome();
             case Action.UNDO_AGAIN -> undoAgain(Long.parseLong(action.target()));
-            default -> "Refused: there is no such action.";
+            default -> durable == null ? UNKNOWN : runDurable(action, durable, operator);
+        };
+    }
+
+    private static String runDurable(Action action, DurableOrders orders, Operator operator) {
+        String target = action.target();
+        int separator = target.indexOf(Action.SEPARATOR);
+        String subject = target.substring(0, Math.max(0, separator));
+        String listener = target.substring(separator + 1);
+        return switch (action.action()) {
+            case Action.REDELIVER ->
+                orders.redeliver(listener, subject, operator).outcome();
+            case Action.REDELIVER_ALL ->
+                orders.redeliver(target, null, operator).outcome();
+            case Action.DISCARD -> orders.discard(listener, subject, operator).outcome();
+            case Action.DISCARD_ALL -> orders.discard(target, null, operator).outcome();
+            case Action.RETIRE -> orders.retire(subject, listener, operator).outcome();
+            default -> UNKNOWN;
         };
     }
 

@@ -1,11 +1,15 @@
 package io.coordination.spring.page;
 
 import io.coordination.channel.Channel;
+import io.coordination.durable.DurableListeners;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.runtime.SecureNonces;
+import io.coordination.spring.actuate.DurableOrders;
+import io.coordination.spring.actuate.DurableView;
 import io.coordination.spring.actuate.Operator;
 import io.coordination.spring.page.Question.Answer;
 import io.coordination.spring.page.Snapshot.Action;
+import io.coordination.time.TimeSource;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -34,6 +38,8 @@ public final class CoordinationPageEndpoint {
     private final String node;
     private final PageSettings settings;
     private final Instances instances;
+    private final @Nullable String token;
+    private final @Nullable DurableView durable;
 
     /** Answers other instances from now on. */
     public CoordinationPageEndpoint(
@@ -44,7 +50,7 @@ public final class CoordinationPageEndpoint {
             Timeline timeline) {
         this.node = node;
         this.settings = settings;
-        String token = settings.actions() ? new SecureNonces().hex() : null;
+        token = settings.actions() ? new SecureNonces().hex() : null;
         DistributedLockManager locks = beans.getBean(DistributedLockManager.class);
         SnapshotReader own = new SnapshotReader(
                 node,
@@ -53,7 +59,13 @@ public final class CoordinationPageEndpoint {
                 settings,
                 new LockReader(node, locks, settings, timeline, beans.getBean(OpenTransactions.class)),
                 token);
-        instances = new Instances(channel, own, new Actions(beans, locks, timeline, settings, token));
+        DurableListeners listeners =
+                beans.getBeanProvider(DurableListeners.class).getIfUnique();
+        durable = listeners == null
+                ? null
+                : new DurableView(listeners, beans.getBean(TimeSource.class), settings.hideData());
+        DurableOrders orders = listeners == null ? null : new DurableOrders(listeners, beans, settings.hideData());
+        instances = new Instances(channel, own, new Actions(beans, locks, timeline, settings, token, orders));
         if (channel != null) {
             Channel.Subscription unused = channel.watch(timeline::changed);
         }
@@ -71,7 +83,9 @@ public final class CoordinationPageEndpoint {
             answers.putAll(look(graph.likelyHolders(awaited), Question.look(part, awaited)));
             graph = new WaitGraph(answers, settings);
         }
-        return Overview.of(node, nodes, answers, graph, settings);
+        DurableSection section =
+                durable == null ? DurableSection.EMPTY : new DurableSection(durable.report(), node, token);
+        return Overview.of(node, nodes, answers, graph, section, settings);
     }
 
     private Map<String, Snapshot> look(Collection<String> nodes, Question question) {

@@ -30,7 +30,9 @@ record Overview(
         List<Snapshot.Operation> operations,
         List<Snapshot.State> states,
         List<Letter> deadLetters,
-        List<Event> timeline)
+        List<Event> timeline,
+        List<DurableSection.Listener> durableListeners,
+        List<DurableSection.StoredLetter> storedDeadLetters)
         implements OperationResponseBody {
     private static final int MOST = 50;
 
@@ -38,7 +40,12 @@ record Overview(
     record Instance(String node, boolean answers, String version, int held, int waiting, List<Link> links) {}
 
     static Overview of(
-            String self, List<String> nodes, Map<String, Snapshot> answers, WaitGraph graph, PageSettings settings) {
+            String self,
+            List<String> nodes,
+            Map<String, Snapshot> answers,
+            WaitGraph graph,
+            DurableSection durable,
+            PageSettings settings) {
         Collection<Snapshot> all = answers.values();
         Set<String> known = new TreeSet<>(nodes);
         all(all, Snapshot::links).forEach(link -> known.add(link.node()));
@@ -48,6 +55,7 @@ record Overview(
                 Stream.of(
                                 known.stream().flatMap(node -> unreachable(node, answers)),
                                 graph.problems().stream(),
+                                durable.problems(),
                                 all(all, Snapshot::problems).filter(problem -> told.add(problem.id())))
                         .flatMap(problems -> problems)
                         .limit(MOST)
@@ -66,7 +74,9 @@ record Overview(
                 all(all, Snapshot::timeline)
                         .sorted(Comparator.comparingLong(Event::millis))
                         .limit(MOST)
-                        .toList());
+                        .toList(),
+                durable.listeners().limit(MOST).toList(),
+                durable.letters().limit(MOST).toList());
     }
 
     private static List<Snapshot.Permits> permits(Collection<Snapshot> all, PageSettings settings) {

@@ -8,7 +8,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The page about all instances.
  *
- * @param actions Whether the page may release locks, end a leadership, and repeat dead letters and rollbacks at this instance.
+ * @param actions Whether the page may release locks, end a leadership, repeat rollbacks, redeliver or discard dead letters, and retire listeners at this instance.
  * @param hideData Whether the page hides keys, payloads and the messages of exceptions.
  * @param slow Time from which a held lock with waiters is a problem.
  */
@@ -19,6 +19,8 @@ public record PageSettings(
     /** The defaults. */
     public static final PageSettings DEFAULTS = new PageSettings(false, false, Duration.ofSeconds(5));
 
+    static final String HIDDEN = "(hidden)";
+
     private static final int LONGEST = 512;
 
     /** Data of the application, as it may be shown. */
@@ -26,7 +28,7 @@ public record PageSettings(
         if (data == null || data.isEmpty()) {
             return "";
         } else if (hideData) {
-            return "(hidden)";
+            return HIDDEN;
         }
         return data.length() > LONGEST ? data.substring(0, LONGEST) + "…" : data;
     }

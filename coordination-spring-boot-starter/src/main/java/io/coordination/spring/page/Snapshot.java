@@ -116,6 +116,14 @@ record Snapshot(
         static final String STEP_DOWN = "step-down";
         static final String GIVE_AGAIN = "give-again";
         static final String UNDO_AGAIN = "undo-again";
+        static final String REDELIVER = "redeliver";
+        static final String REDELIVER_ALL = "redeliver-all";
+        static final String DISCARD = "discard";
+        static final String DISCARD_ALL = "discard-all";
+        static final String RETIRE = "retire";
+
+        /** Stands in a target between the id of a dead letter, or a topic, and the listener. */
+        static final String SEPARATOR = "\n";
 
         static @Nullable Action of(String action, String node, String target, @Nullable String token) {
             return token == null ? null : new Action(action, node, target, token);

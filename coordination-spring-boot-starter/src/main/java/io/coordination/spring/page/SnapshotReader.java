@@ -47,7 +47,7 @@ record SnapshotReader(
 
         List<PermitStatus> permits = locks.locks().permits();
         List<DeadLetter> letters = each(KeptDeadLetters.class)
-                .flatMap(kept -> kept.letters().stream())
+                .flatMap(kept -> kept.inMemory().stream())
                 .toList();
         return new Snapshot(
                 node,

@@ -5,6 +5,14 @@ const ACTIONS = {
   'give-again': ['Give again', 'The listener gets all messages again that it gave up at this instance.'],
   'undo-again': ['Repeat the undo', 'The rollback runs once more. Do not repeat one that was done by hand.'],
 };
+/** These change the database, so it does not matter which instance acts. */
+const DURABLE_ACTIONS = {
+  redeliver: ['Redeliver', 'The listener gets this message again, with new attempts.'],
+  'redeliver-all': ['Redeliver all', 'The listener gets all its stored dead letters again, with new attempts.'],
+  discard: ['Discard', 'This dead letter is deleted, and the listener never handles its message. This cannot be undone.'],
+  'discard-all': ['Discard all', 'All stored dead letters of the listener are deleted, also those that the page does not show. This cannot be undone.'],
+  retire: ['Retire', 'The backlog of the listener is deleted, and no further messages are kept for it. This cannot be undone.'],
+};
 const byId = (id) => document.getElementById(id);
 let timer;
 let latest = 0;
@@ -50,9 +58,10 @@ async function act(action) {
 function button(action, subject) {
   // Within a frame, another site could trick the user into a click
   if (!action || top !== self) return null;
-  const [label, consequence] = ACTIONS[action.action];
+  const durable = DURABLE_ACTIONS[action.action];
+  const [label, consequence] = durable ?? ACTIONS[action.action];
   const onclick = () => {
-    byId('question').textContent = `${label} at ${action.node}?`;
+    byId('question').textContent = durable ? `${label}?` : `${label} at ${action.node}?`;
     byId('consequence').textContent = `${subject} ${consequence}`;
     Object.assign(byId('yes'), { textContent: label, onclick: () => act(action) });
     byId('ask').showModal();
@@ -108,6 +117,18 @@ function instance({ node, answers, version, held, waiting, links }) {
   return [node, state, ...(answers ? [version, held, waiting, ways || 'all direct'] : ['', '', '', ''])];
 }
 
+const buttons = (actions, subject) => element('span', {}, ...actions.map((action) => button(action, subject)));
+const marked = (text, isBad) => element('span', { className: isBad ? 'bad' : '' }, text);
+
+function durableListener({ topic, listener, oncePerApplication, messages, millis, deadLetters, instances, actions }) {
+  const runs = oncePerApplication ? 'once per application' : 'on each instance';
+  return [listener || 'no listener', topic, listener && runs, marked(instances.join(', ') || 'none', !instances.length), messages,
+    messages ? time(millis) : '', marked(deadLetters, deadLetters), buttons(actions, `${listener} of ${topic}: backlog ${messages}, dead letters ${deadLetters}.`)];
+}
+
+const storedDeadLetter = ({ message, topic, subscriber, node, at, failure, actions }) =>
+  [message, topic, subscriber, node, new Date(at).toLocaleString(), failure, buttons(actions, `${message} for ${subscriber}.`)];
+
 function draw(all) {
   const count = all.problems.length;
   verdict(count === 1 ? '1 problem' : `${count || 'No'} problems`, count ? 'bad' : 'good');
@@ -120,6 +141,8 @@ function draw(all) {
     leaders: table(['Group', 'Leader', 'Term', 'For', 'Action'], all.leaders.map((it) => [it.group, it.node, it.term, time(it.millis), button(it.action, `${it.group}.`)])),
     operations: table(['Operation', 'Key', 'Instance', 'State', 'For', 'Thread'], all.operations.map((it) => [it.name, it.key, it.node, it.state, time(it.millis), it.thread])),
     states: table(['Name', 'Instance', 'State', 'Version'], all.states.map((it) => [it.name, it.node, it.state, it.version])),
+    durableListeners: table(['Listener', 'Topic', 'Runs', 'Instances', 'Backlog', 'Oldest', 'Dead letters', 'Actions'], all.durableListeners.map(durableListener)),
+    storedDeadLetters: table(['Message', 'Topic', 'Listener', 'Instance', 'Failed', 'Failure', 'Actions'], all.storedDeadLetters.map(storedDeadLetter)),
     deadLetters: table(['Message', 'Topic', 'Listener', 'Instance', 'Failure'], all.deadLetters.map((it) => [it.message, it.topic, it.subscriber, it.node, it.failure])),
     timeline: table(['Instance', 'Ago', 'Event'], all.timeline.map((it) => [it.node, time(it.millis), it.text])),
   }).forEach(([id, nodes]) => update(byId(id), nodes.length ? nodes : [element('p', { className: 'quiet' }, 'None.')]));

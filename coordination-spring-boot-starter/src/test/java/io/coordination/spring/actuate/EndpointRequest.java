@@ -12,16 +12,25 @@ import tools.jackson.databind.json.JsonMapper;
 /** Asks an actuator endpoint to do something, as an operator does. */
 final class EndpointRequest {
 
+    private static final HttpClient CLIENT = HttpClient.newHttpClient();
+
     private EndpointRequest() {}
 
     static JsonNode post(int port, String endpoint, String body) throws Exception {
-        HttpResponse<String> response = HttpClient.newHttpClient()
-                .send(
-                        HttpRequest.newBuilder(URI.create("http://localhost:" + port + "/actuator/" + endpoint))
-                                .header("Content-Type", "application/json")
-                                .POST(HttpRequest.BodyPublishers.ofString(body))
-                                .build(),
-                        HttpResponse.BodyHandlers.ofString());
+        return json(send(port, "POST", endpoint, body));
+    }
+
+    static HttpResponse<String> send(int port, String method, String endpoint, String body) throws Exception {
+        return CLIENT.send(
+                HttpRequest.newBuilder(URI.create("http://localhost:" + port + "/actuator/" + endpoint))
+                        .header("Content-Type", "application/json")
+                        .header("Accept", "application/json")
+                        .method(method, HttpRequest.BodyPublishers.ofString(body))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
+
+    static JsonNode json(HttpResponse<String> response) {
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         return JsonMapper.shared().readTree(response.body());
     }

@@ -120,6 +120,8 @@ class ConfigurationMetadataTests {
                         "management.endpoint.coordination.access",
                         "management.endpoint.coordination.cache.time-to-live",
                         "management.endpoint.deadletters.access",
+                        "management.endpoint.deadletters.cache.time-to-live",
+                        "management.endpoint.retirelistener.access",
                         "management.endpoint.lockrelease.access",
                         "management.health.coordination.enabled");
     }

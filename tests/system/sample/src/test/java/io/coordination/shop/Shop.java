@@ -51,4 +51,15 @@ public class Shop {
             DONE.add(what);
         }
     }
+
+    /** Only some instances have this bean. It needs the durable topic {@code refunds}. */
+    public static class Refunds {
+        @CausalListener(topic = "refunds", name = "cashier", oncePerApplication = true, attempts = 1)
+        public void pay(String refund) {
+            if (Payments.BANK_IS_DOWN.get()) {
+                throw new IllegalStateException("The bank refuses " + refund);
+            }
+            Payments.DONE.add("paid " + refund);
+        }
+    }
 }

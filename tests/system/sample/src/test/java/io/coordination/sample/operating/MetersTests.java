@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.coordination.sample.BoxOfficeTest;
 import io.coordination.sample.Trio;
 import io.coordination.sample.show.Shows;
+import io.coordination.shop.Shop;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -14,6 +16,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 
 /** Alerts and the dashboard ask for what instances that run really have. */
@@ -48,15 +53,30 @@ class MetersTests {
                 .toList();
 
         assertThat(queries).hasSizeGreaterThan(40);
-        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
-            Scrape scrape = scrape();
-            assertThat(queries)
-                    .allSatisfy(query -> assertThat(scrape.lacks(query)).isEmpty());
-        });
+        try (ConfigurableApplicationContext shop = startWithADurableTopic()) {
+            await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+                Scrape scrape = Scrape.read(scrapeBoxes()
+                        + shop.getBean(PrometheusMeterRegistry.class).scrape());
+                assertThat(queries)
+                        .allSatisfy(query -> assertThat(scrape.lacks(query)).isEmpty());
+            });
+        }
     }
 
-    private Scrape scrape() {
-        return Scrape.read(BOXES.stream()
+    /** The box office has none. */
+    private static ConfigurableApplicationContext startWithADurableTopic() {
+        return new SpringApplicationBuilder(Shop.class)
+                .web(WebApplicationType.NONE)
+                .properties(
+                        "spring.config.name=shop",
+                        "spring.sql.init.mode=never",
+                        "coordination.store=local",
+                        "coordination.messages.topics.invoices.publish=durable")
+                .run();
+    }
+
+    private String scrapeBoxes() {
+        return BOXES.stream()
                 .map(box -> trio.http(box)
                         .get()
                         .uri("/actuator/prometheus")
@@ -67,7 +87,7 @@ class MetersTests {
                         .returnResult()
                         .getResponseBody())
                 .map(Objects::requireNonNull)
-                .collect(Collectors.joining()));
+                .collect(Collectors.joining());
     }
 
     private static Query ofAlert(JsonNode alert) {

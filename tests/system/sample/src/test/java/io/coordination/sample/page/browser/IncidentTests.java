@@ -229,6 +229,54 @@ class IncidentTests {
     }
 
     @Test
+    void deadLettersAndTheBacklogOfADurableListener() throws IOException {
+        try (ConfigurableApplicationContext web = startWithRefunds("web", Shop.class)) {
+            CrossInstanceSynchronizer messages = web.getBean(CrossInstanceSynchronizer.class);
+            browser.get("http://127.0.0.1:" + web.getEnvironment().getProperty("local.server.port")
+                    + "/actuator/coordinationpage");
+            try (ConfigurableApplicationContext worker = startWithRefunds("worker", Shop.class, Shop.Refunds.class)) {
+                Payments.BANK_IS_DOWN.set(true);
+                worker.getBean(CrossInstanceSynchronizer.class).publish("refunds", "<img src=x>");
+                awaitText("problems", "cashier has 1 stored dead letter of refunds: .*The bank refuses <img src=x>");
+                messages.publish("refunds", "2");
+                awaitText("durableListeners", "cashier refunds once per application worker 0 2");
+                assertThat(browser.findElements(By.tagName("img"))).isEmpty();
+                picture("page-durable");
+                act("storedDeadLetters td:last-child button +");
+                awaitText("outcome", "1 dead letter was discarded");
+                Payments.BANK_IS_DOWN.set(false);
+                awaitText("problems", "cashier has 1 stored dead letter of refunds: .*The bank refuses 2");
+                act("problems");
+                soon().untilAsserted(() -> assertThat(Payments.DONE).containsExactly("paid 2"));
+                awaitText("verdict", "No problems");
+            }
+            messages.publish("refunds", "3");
+            awaitText("problems", "No running instance has the listener cashier of refunds; 1 message waits");
+            act("durableListeners");
+            awaitText("outcome", "The listener is retired");
+            awaitText("durableListeners", "^(?s)(?!.*cashier)");
+            browser.get("about:blank");
+        }
+    }
+
+    /** Another application than the three instances, so that it can lose its only listener. */
+    private static ConfigurableApplicationContext startWithRefunds(String node, Class<?>... sources) {
+        return new SpringApplicationBuilder(sources)
+                .properties(
+                        "spring.config.name=shop",
+                        "spring.sql.init.mode=never",
+                        "spring.datasource.url=jdbc:h2:mem:refunds;DB_CLOSE_DELAY=-1",
+                        "server.port=0",
+                        "management.endpoints.web.exposure.include=coordinationpage",
+                        "coordination.store=jdbc",
+                        "coordination.node-id=" + node,
+                        "coordination.peers.direct=false",
+                        "coordination.page.actions=true",
+                        "coordination.messages.topics.refunds.publish=durable")
+                .run();
+    }
+
+    @Test
     void anUndoThatHasFailed() {
         Payments.BANK_IS_DOWN.set(true);
         assertThatThrownBy(() -> WEB.get("web-2").getBean(Payments.class).ship("9"))

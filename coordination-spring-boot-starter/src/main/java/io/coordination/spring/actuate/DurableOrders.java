@@ -1,0 +1,222 @@
+package io.coordination.spring.actuate;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.coordination.durable.DurableListeners;
+import io.coordination.durable.ListenerBacklog;
+import io.coordination.durable.StoredDeadLetter;
+import io.coordination.runtime.Workers;
+import io.coordination.spring.actuate.DurableReport.StoredLetterRow;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.ApplicationEventPublisher;
+
+/**
+ * Carries out the orders of operators for durable listeners. A caller waits for 8 s at most, and the order then goes on in the background.
+ * Each change is logged and audited when it has ended. A failure of the database becomes the outcome. Safe for any thread.
+ */
+public final class DurableOrders {
+
+    static final String REDELIVER_AUDIT_TYPE = "DEAD_LETTERS_GIVEN_AGAIN";
+
+    private static final int MAX_LETTERS = 1_000;
+    private static final String DISCARD_AUDIT_TYPE = "DEAD_LETTERS_DISCARDED";
+    private static final String RETIRE_AUDIT_TYPE = "LISTENER_RETIRED";
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.durable");
+
+    /** Shorter than the time for which the page waits for the instance that acts. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(8);
+
+    private static final String STILL_RUNNING = "The order is still running. The log will have its outcome.";
+
+    private final DurableListeners listeners;
+    private final ApplicationEventPublisher events;
+    private final boolean hideData;
+    private final Executor threads = Workers.atMost(4, 4, "coordination-order");
+
+    /** @param hideData whether payloads and the messages of exceptions are left out */
+    public DurableOrders(DurableListeners listeners, ApplicationEventPublisher events, boolean hideData) {
+        this.listeners = listeners;
+        this.events = events;
+        this.hideData = hideData;
+    }
+
+    /**
+     * The result of an order.
+     *
+     * @param count how many dead letters or listeners it has changed so far
+     */
+    public record Result(int count, String outcome) {}
+
+    /**
+     * Stored dead letters, or the reason why they cannot be listed.
+     *
+     * @param deadLetters the oldest first; absent if there is a problem
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record StoredLetters(
+            @Nullable List<StoredLetterRow> deadLetters,
+            @Nullable String problem) {}
+
+    /** @param listener null for all */
+    StoredLetters list(@Nullable String listener, int maximum) {
+        return withTimeout(
+                () -> new StoredLetters(
+                        listeners.deadLetters(listener, maximum).stream()
+                                .map(letter -> StoredLetterRow.of(letter, hideData))
+                                .toList(),
+                        null),
+                problem -> new StoredLetters(null, problem),
+                Words.noAnswerWithin(TIMEOUT));
+    }
+
+    /** @param id of a dead letter or of its message; null for all dead letters of the listener */
+    public Result redeliver(String listener, @Nullable String id, Operator operator) {
+        LetterOrder order = new LetterOrder(listener, id, listeners::redeliver, "redelivered");
+        String outcome = order.run(operator, REDELIVER_AUDIT_TYPE, "given");
+        return new Result(order.count.get(), outcome);
+    }
+
+    /** @param id of a dead letter or of its message; null for all dead letters of the listener */
+    public Result discard(String listener, @Nullable String id, Operator operator) {
+        LetterOrder order = new LetterOrder(listener, id, listeners::discard, "discarded");
+        String outcome = order.run(operator, DISCARD_AUDIT_TYPE, "discarded");
+        return new Result(order.count.get(), outcome);
+    }
+
+    /** Refuses while a running instance has the listener. */
+    public Result retire(String topic, String listener, Operator operator) {
+        return withTimeout(
+                () -> retireNow(topic, listener, operator), problem -> new Result(0, problem), STILL_RUNNING);
+    }
+
+    private Result retireNow(String topic, String listener, Operator operator) {
+        try {
+            if (!listeners.retire(topic, listener)) {
+                return new Result(0, "The topic \"" + topic + "\" has no listener \"" + listener + "\".");
+            }
+        } catch (IllegalStateException inUse) {
+            return new Result(0, "Refused: " + inUse.getMessage());
+        }
+        log.warn("The listener {} of the topic {} was retired by order of {}.", listener, topic, operator.name());
+        operator.audit(events, RETIRE_AUDIT_TYPE, Map.of("topic", topic, "listener", listener));
+        return new Result(1, "The listener is retired, and its backlog is deleted. Its dead letters stay.");
+    }
+
+    /** @param unfinished makes the result from the reason why the call has none */
+    private <T> T withTimeout(Supplier<T> call, Function<String, T> unfinished, String whenLate) {
+        try {
+            return CompletableFuture.supplyAsync(call, threads)
+                    .exceptionally(wrapped ->
+                            unfinished.apply(failed(Objects.requireNonNullElse(wrapped.getCause(), wrapped))))
+                    .completeOnTimeout(unfinished.apply(whenLate), TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+        } catch (RejectedExecutionException full) {
+            return unfinished.apply("Refused: too many earlier orders wait for the database. Try again later.");
+        }
+    }
+
+    private String failed(Throwable failure) {
+        log.warn("An order for durable listeners has failed.", failure);
+        return Words.databaseFailure(failure, hideData);
+    }
+
+    /** Redelivers or discards the stored dead letters of one listener. */
+    private final class LetterOrder {
+
+        private final String listener;
+        private final @Nullable String id;
+        private final Predicate<String> change;
+        private final String verb;
+        private final AtomicInteger count = new AtomicInteger();
+        private @Nullable String problem;
+
+        /** @param change takes the id of a dead letter, and returns false if that is gone */
+        LetterOrder(String listener, @Nullable String id, Predicate<String> change, String verb) {
+            this.listener = listener;
+            this.id = id;
+            this.change = change;
+            this.verb = verb;
+        }
+
+        /** Returns the outcome. */
+        String run(Operator operator, String auditType, String countName) {
+            return withTimeout(() -> runNow(operator, auditType, countName), Function.identity(), STILL_RUNNING);
+        }
+
+        private String runNow(Operator operator, String auditType, String countName) {
+            try {
+                if (id == null) {
+                    changeAll();
+                } else {
+                    listeners.deadLetters(listener, MAX_LETTERS).stream()
+                            .filter(letter -> letter.id().equals(id)
+                                    || letter.message().toString().equals(id))
+                            .forEach(this::change);
+                }
+            } catch (RuntimeException failure) {
+                problem = failed(failure);
+            }
+            int changed = count.get();
+            if (changed == 0 && problem == null) {
+                return "This instance keeps no such dead letter, and none is among the oldest 1,000 that are stored for the listener.";
+            }
+            String outcome = changed + (changed == 1 ? " dead letter was " : " dead letters were ") + verb + "."
+                    + (problem == null ? "" : " The others stay. " + problem);
+            log.warn("{} Order of {} for the listener {}.", outcome, operator.name(), Words.oneLine(listener));
+            String selected = Objects.requireNonNullElse(id, "all");
+            operator.audit(
+                    events,
+                    auditType,
+                    Map.of("subscriber", listener, "id", selected, countName, changed, "outcome", outcome));
+            return outcome;
+        }
+
+        /** Takes only as many as are stored now, because a redelivered message may become a dead letter again at once. */
+        private void changeAll() {
+            Map<String, Long> remainingByTopic = new HashMap<>();
+            for (ListenerBacklog backlog : listeners.backlogs()) {
+                if (backlog.listener().equals(listener)) {
+                    remainingByTopic.put(backlog.topic(), backlog.deadLetters());
+                }
+            }
+            List<StoredDeadLetter> batch;
+            int before;
+            do {
+                before = count.get();
+                batch = listeners.deadLetters(listener, MAX_LETTERS);
+                for (StoredDeadLetter letter : batch) {
+                    // A retired listener has no count, and gets no new dead letters
+                    Long remaining = remainingByTopic.computeIfPresent(letter.topic(), (topic, left) -> left - 1);
+                    if (remaining == null || remaining >= 0) {
+                        change(letter);
+                    }
+                }
+            } while (batch.size() == MAX_LETTERS && count.get() > before);
+        }
+
+        private void change(StoredDeadLetter letter) {
+            try {
+                if (change.test(letter.id())) {
+                    count.incrementAndGet();
+                }
+            } catch (IllegalStateException retired) {
+                problem = retired.getMessage();
+            }
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package io.coordination.spring.actuate;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.coordination.durable.ListenerBacklog;
+import io.coordination.durable.StoredDeadLetter;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The listeners of durable topics in the whole application, in {@link CoordinationReport}.
+ *
+ * @param deadLetters the oldest stored dead letters of each listener, the oldest first
+ * @param readAt when the database returned the lists; absent if it never has, so that the lists are empty
+ * @param problem why the lists are not current; absent if they are
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record DurableReport(
+        List<ListenerRow> listeners,
+        List<StoredLetterRow> deadLetters,
+        @Nullable Instant readAt,
+        @Nullable String problem) {
+
+    DurableReport withProblem(String newProblem) {
+        return new DurableReport(listeners, deadLetters, readAt, newProblem);
+    }
+
+    /**
+     * The backlog of a registered listener.
+     *
+     * @param listener empty for the messages of a topic that has no listener
+     * @param oldest the age of the oldest message; zero if there is none
+     * @param instances the node ids of the running instances that have the listener
+     */
+    public record ListenerRow(
+            String topic,
+            String listener,
+            boolean oncePerApplication,
+            long messages,
+            Duration oldest,
+            long deadLetters,
+            List<String> instances) {
+
+        static ListenerRow of(ListenerBacklog backlog) {
+            return new ListenerRow(
+                    backlog.topic(),
+                    backlog.listener(),
+                    backlog.oncePerApplication(),
+                    backlog.messages(),
+                    backlog.oldest(),
+                    backlog.deadLetters(),
+                    backlog.instances());
+        }
+    }
+
+    /**
+     * A stored dead letter.
+     *
+     * @param id of the dead letter; a message that failed on several instances has one for each
+     * @param node the instance on which the last attempt failed
+     * @param attempts 0 if the payload or its key could not be read
+     * @param failure only the class of the exception if data is hidden
+     * @param payload absent if data is hidden, and in the endpoint {@code coordination}
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record StoredLetterRow(
+            String id,
+            String subscriber,
+            String topic,
+            String message,
+            String node,
+            int attempts,
+            String failure,
+            Instant at,
+            @Nullable String payload) {
+
+        static StoredLetterRow of(StoredDeadLetter letter, boolean hideData) {
+            return new StoredLetterRow(
+                    letter.id(),
+                    letter.listener(),
+                    letter.topic(),
+                    letter.message().toString(),
+                    letter.node(),
+                    letter.attempts(),
+                    hideData ? exceptionClass(letter.error()) : letter.error(),
+                    letter.failedAt(),
+                    hideData ? null : new String(letter.payload().bytes(), StandardCharsets.UTF_8));
+        }
+
+        /** An exception may override {@code toString}, and then begin with data. */
+        private static String exceptionClass(String error) {
+            String start = error.split(":", 2)[0];
+            return start.matches("[\\w$]+\\.[\\w$.]+") ? start : "(hidden)";
+        }
+
+        StoredLetterRow shortened() {
+            return with(Words.shortened(failure), payload == null ? null : Words.shortened(payload));
+        }
+
+        StoredLetterRow withoutPayload() {
+            return with(failure, null);
+        }
+
+        private StoredLetterRow with(String newFailure, @Nullable String newPayload) {
+            return new StoredLetterRow(id, subscriber, topic, message, node, attempts, newFailure, at, newPayload);
+        }
+    }
+}

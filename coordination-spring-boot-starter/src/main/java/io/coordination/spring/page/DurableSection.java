@@ -1,0 +1,201 @@
+package io.coordination.spring.page;
+
+import io.coordination.spring.actuate.DurableReport;
+import io.coordination.spring.actuate.DurableReport.ListenerRow;
+import io.coordination.spring.actuate.DurableReport.StoredLetterRow;
+import io.coordination.spring.page.Snapshot.Action;
+import io.coordination.spring.page.Snapshot.Problem;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows and problems of durable listeners. They are the same on all instances, so only the instance that shows the page reads them.
+ *
+ * @param node this instance, which also carries out the actions
+ * @param token null if actions are off
+ */
+record DurableSection(
+        DurableReport report, String node, @Nullable String token) {
+
+    /** Without a durable topic. */
+    static final DurableSection EMPTY =
+            new DurableSection(new DurableReport(List.of(), List.of(), null, null), "", null);
+
+    private static final int MAX_PROBLEMS_OF_A_KIND = 16;
+    private static final Duration OLD_BACKLOG = Duration.ofMinutes(5);
+
+    /**
+     * @param listener empty for the messages of a topic that has no listener
+     * @param millis the age of the oldest message
+     */
+    record Listener(
+            String topic,
+            String listener,
+            boolean oncePerApplication,
+            long messages,
+            long millis,
+            long deadLetters,
+            List<String> instances,
+            List<Action> actions) {}
+
+    /** @param node the instance on which the last attempt failed */
+    record StoredLetter(
+            String node,
+            String subscriber,
+            String topic,
+            String message,
+            String failure,
+            String at,
+            List<Action> actions) {}
+
+    /** Those with dead letters first, then those with the oldest backlog. */
+    Stream<Listener> listeners() {
+        return report.listeners().stream()
+                .sorted(Comparator.comparing((ListenerRow row) -> row.deadLetters() > 0)
+                        .thenComparing(ListenerRow::oldest)
+                        .reversed())
+                .map(row -> new Listener(
+                        row.topic(),
+                        row.listener(),
+                        row.oncePerApplication(),
+                        row.messages(),
+                        row.oldest().toMillis(),
+                        row.deadLetters(),
+                        row.instances(),
+                        offered(
+                                row.deadLetters() == 0 ? null : action(Action.REDELIVER_ALL, row.listener()),
+                                row.deadLetters() == 0 ? null : action(Action.DISCARD_ALL, row.listener()),
+                                retirement(row))));
+    }
+
+    Stream<StoredLetter> letters() {
+        return report.deadLetters().stream()
+                .map(it -> new StoredLetter(
+                        it.node(),
+                        it.subscriber(),
+                        it.topic(),
+                        it.message(),
+                        it.failure(),
+                        it.at().toString(),
+                        offered(
+                                isRetired(it) ? null : action(Action.REDELIVER, it.id(), it.subscriber()),
+                                action(Action.DISCARD, it.id(), it.subscriber()))));
+    }
+
+    Stream<Problem> problems() {
+        return Stream.of(database(), backlogs(), deadLetters(), deadLettersOfRetired())
+                .flatMap(problems -> problems.limit(MAX_PROBLEMS_OF_A_KIND));
+    }
+
+    private Stream<Problem> database() {
+        return Stream.ofNullable(report.problem())
+                .map(problem -> new Problem(
+                        "durable " + node,
+                        node + " cannot read the backlogs and dead letters of durable listeners.",
+                        "Check the database. Until it answers, the page shows what " + node + " has read last.",
+                        Map.of("Failure", problem, "Last read", Objects.toString(report.readAt(), "never")),
+                        null));
+    }
+
+    private Stream<Problem> backlogs() {
+        return report.listeners().stream()
+                .filter(row -> row.messages() > 0)
+                .filter(row -> row.instances().isEmpty() || row.oldest().compareTo(OLD_BACKLOG) >= 0)
+                .sorted(Comparator.comparing(ListenerRow::oldest).reversed())
+                .map(this::backlog);
+    }
+
+    private Problem backlog(ListenerRow row) {
+        String cause;
+        String remedy;
+        if (row.listener().isEmpty()) {
+            cause = row.topic() + " has no registered listener";
+            remedy =
+                    "Start an instance with a listener of this topic. These messages are kept only for a limited time.";
+        } else if (row.instances().isEmpty()) {
+            cause = "No running instance has the listener " + row.listener() + " of " + row.topic();
+            remedy = "Start an instance that has the listener. If it was removed or renamed, retire it.";
+        } else {
+            cause = "The listener " + row.listener() + " of " + row.topic() + " is behind";
+            remedy = "Check whether it fails, hangs or is too slow on " + String.join(", ", row.instances()) + ".";
+        }
+        return new Problem(
+                "backlog " + row.topic() + " " + row.listener(),
+                cause + "; " + row.messages() + (row.messages() == 1 ? " message waits" : " messages wait")
+                        + ", the oldest for " + Phrases.time(row.oldest().toMillis()) + ".",
+                remedy,
+                Map.of(),
+                retirement(row));
+    }
+
+    private Stream<Problem> deadLetters() {
+        return report.listeners().stream().filter(row -> row.deadLetters() > 0).map(row -> {
+            Optional<StoredLetterRow> oldest = report.deadLetters().stream()
+                    .filter(letter -> belongsTo(letter, row))
+                    .findFirst();
+            return new Problem(
+                    "stored " + row.topic() + " " + row.listener(),
+                    row.listener() + " has " + row.deadLetters()
+                            + (row.deadLetters() == 1 ? " stored dead letter of " : " stored dead letters of ")
+                            + row.topic()
+                            + oldest.map(letter -> ": " + letter.failure()).orElse("."),
+                    "Correct the cause, then redeliver the messages. Or discard them below.",
+                    oldest.map(DurableSection::details).orElse(Map.of()),
+                    action(Action.REDELIVER_ALL, row.listener()));
+        });
+    }
+
+    private Stream<Problem> deadLettersOfRetired() {
+        Map<String, StoredLetterRow> oldest = new LinkedHashMap<>();
+        report.deadLetters().stream()
+                .filter(this::isRetired)
+                .forEach(letter -> oldest.putIfAbsent(letter.topic() + " " + letter.subscriber(), letter));
+        return oldest.entrySet().stream().map(entry -> {
+            StoredLetterRow letter = entry.getValue();
+            return new Problem(
+                    "stored " + entry.getKey(),
+                    "The retired listener " + letter.subscriber() + " has stored dead letters of " + letter.topic()
+                            + ": " + letter.failure(),
+                    "Discard them. To redeliver them, first start an instance that has the listener.",
+                    details(letter),
+                    action(Action.DISCARD_ALL, letter.subscriber()));
+        });
+    }
+
+    private static Map<String, String> details(StoredLetterRow letter) {
+        Map<String, String> details = new LinkedHashMap<>();
+        details.put("Oldest message", letter.message() + ", after " + letter.attempts() + " attempts");
+        details.put("Failed", letter.at() + " on " + letter.node());
+        details.put("Payload", Objects.requireNonNullElse(letter.payload(), PageSettings.HIDDEN));
+        return details;
+    }
+
+    private boolean isRetired(StoredLetterRow letter) {
+        return report.listeners().stream().noneMatch(row -> belongsTo(letter, row));
+    }
+
+    private static boolean belongsTo(StoredLetterRow letter, ListenerRow row) {
+        return letter.topic().equals(row.topic()) && letter.subscriber().equals(row.listener());
+    }
+
+    private @Nullable Action retirement(ListenerRow row) {
+        return row.listener().isEmpty() || !row.instances().isEmpty()
+                ? null
+                : action(Action.RETIRE, row.topic(), row.listener());
+    }
+
+    private @Nullable Action action(String action, String... target) {
+        return Action.of(action, node, String.join(Action.SEPARATOR, target), token);
+    }
+
+    private static List<Action> offered(@Nullable Action... actions) {
+        return Stream.of(actions).flatMap(Stream::ofNullable).toList();
+    }
+}

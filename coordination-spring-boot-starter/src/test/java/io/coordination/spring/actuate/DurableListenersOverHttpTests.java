@@ -1,0 +1,370 @@
+package io.coordination.spring.actuate;
+
+import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.annotation.CausalListener;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.durable.DurableListeners;
+import io.coordination.durable.ListenerBacklog;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.net.http.HttpResponse;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.springframework.boot.actuate.audit.AuditEvent;
+import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
+import org.springframework.jdbc.BadSqlGrammarException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
+import tools.jackson.databind.JsonNode;
+
+/** An operator asks an instance without listeners about the durable listener of a worker. */
+@Timeout(180)
+class DurableListenersOverHttpTests {
+
+    private static final String[] ALLOW_ORDERS = {
+        "--coordination.page.actions=true",
+        "--management.endpoint.deadletters.access=unrestricted",
+        "--management.endpoint.retirelistener.access=unrestricted"
+    };
+    private static final String ALL_OF_SHIPPING = "{\"subscriber\": \"shipping\"}";
+    private static final String RETIRE_SHIPPING = "{\"topic\": \"sales\", \"listener\": \"shipping\"}";
+
+    private final String database = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
+    private final Deque<ConfigurableApplicationContext> running = new ArrayDeque<>();
+    private ConfigurableApplicationContext web;
+
+    @AfterEach
+    void stopAll() {
+        running.forEach(ConfigurableApplicationContext::close);
+    }
+
+    @Test
+    void aLaterInstanceListsRedeliversAndDiscardsDeadLetters() throws Exception {
+        ConfigurableApplicationContext first = startWorker();
+        failToShip(first, 3);
+        first.close();
+        startWeb(ALLOW_ORDERS);
+        Shipping shipping = startWorker().getBean(Shipping.class);
+        shipping.isDown = false;
+
+        JsonNode letters = get("deadletters?subscriber=shipping").path("deadLetters");
+        assertThat(letters.findValuesAsString("payload")).allMatch(payload -> payload.contains("secret"));
+        assertThat(letters.findValuesAsString("node")).containsExactly("worker", "worker", "worker");
+        assertThat(get("deadletters?limit=2").path("deadLetters")).hasSize(2);
+        eventually(() -> {
+            JsonNode reported = get("coordination?name=sales").path("durable").path("deadLetters");
+            assertThat(reported.findValuesAsString("failure")).hasSize(3).allMatch(it -> it.contains("No carrier"));
+            assertThat(reported.findValues("payload")).isEmpty();
+            assertThat(gauge("dead.letters.stored")).isEqualTo(3);
+            assertThat(gauge("dead.letters.kept")).isEqualTo(3);
+            assertThat(page().path("storedDeadLetters")).hasSize(3);
+            assertThat(page().path("deadLetters")).isEmpty();
+            assertThat(sentences())
+                    .singleElement()
+                    .asString()
+                    .startsWith("shipping has 3 stored dead letters of sales");
+        });
+        assertThat(get("coordination?name=other").path("durable").path("deadLetters"))
+                .isEmpty();
+
+        assertThat(send("DELETE", "deadletters?subscriber=shipping&di=1").statusCode())
+                .isEqualTo(400);
+        String id = letters.get(0).path("id").asString();
+        assertThat(discard("subscriber=mail&id=" + id)).isZero();
+        assertThat(discard("subscriber=shipping&id=" + id)).isOne();
+        String one =
+                "{\"subscriber\": \"shipping\", \"message\": " + letters.get(1).path("message") + "}";
+        assertThat(post("deadletters", one).path("given").asInt()).isOne();
+        eventually(() -> assertThat(shipping.shipped).hasSize(1));
+        eventually(() -> assertThat(page().path("storedDeadLetters")).hasSize(1));
+        assertThat(act(page().at("/storedDeadLetters/0/actions/0"))).isEqualTo("1 dead letter was redelivered.");
+
+        eventually(() -> assertThat(shipping.shipped).hasSize(2));
+        assertThat(letters.get(0).path("payload").asString()).doesNotContain(shipping.shipped);
+        assertThat(audited())
+                .containsExactly(
+                        "DEAD_LETTERS_DISCARDED",
+                        "DEAD_LETTERS_GIVEN_AGAIN",
+                        "COORDINATION_ACTION",
+                        "DEAD_LETTERS_GIVEN_AGAIN");
+    }
+
+    @Test
+    void thePageDiscardsOnlyTheLetterOfOneInstance() throws Exception {
+        web = start("web", ALLOW_ORDERS, Application.class, Board.class);
+        start("other", ALLOW_ORDERS, Application.class, Board.class);
+        publish(web, "returns", 1);
+        eventually(() -> {
+            JsonNode page = page();
+            assertThat(page.path("instances").findValuesAsString("answers")).containsExactly("true", "true");
+            assertThat(page.path("storedDeadLetters")).hasSize(2);
+            assertThat(page.path("problems")).hasSize(1);
+        });
+
+        assertThat(act(page().at("/storedDeadLetters/0/actions/1"))).isEqualTo("1 dead letter was discarded.");
+
+        assertThat(get("deadletters").path("deadLetters")).hasSize(1);
+    }
+
+    @Test
+    void anOrderTakesEachOfMoreThanAThousandLettersOnceAlthoughTheyFailAgain() throws Exception {
+        startWeb(ALLOW_ORDERS);
+        Shipping shipping = startWorker("--logging.level.io.coordination=off").getBean(Shipping.class);
+        failToShip(web, 1_050);
+
+        post("deadletters", ALL_OF_SHIPPING);
+        eventually(() -> assertThat(audited()).containsExactly("DEAD_LETTERS_GIVEN_AGAIN"));
+        awaitDeadLetters(web, 1_050);
+        assertThat(shipping.calls).hasValue(2_100);
+
+        discard("subscriber=shipping&all=true");
+        awaitDeadLetters(web, 0);
+    }
+
+    @Test
+    void aBacklogWithoutAnInstanceIsAProblemUntilItsListenerIsRetired() throws Exception {
+        startWeb(ALLOW_ORDERS);
+        ConfigurableApplicationContext worker = startWorker();
+        failToShip(web, 1);
+        assertThat(post("retirelistener", RETIRE_SHIPPING).path("outcome").asString())
+                .startsWith("Refused");
+        worker.close();
+        publish(web, "sales", 2);
+        publish(web, "returns", 1);
+
+        eventually(() -> {
+            JsonNode row = get("coordination?name=shipping").at("/durable/listeners/0");
+            assertThat(row.path("messages").asInt()).isEqualTo(2);
+            assertThat(row.path("oncePerApplication").asBoolean()).isTrue();
+            assertThat(row.path("instances")).isEmpty();
+            assertThat(sentences())
+                    .anyMatch(it -> it.startsWith("No running instance has the listener shipping of sales; 2 messages"))
+                    .anyMatch(it -> it.startsWith("returns has no registered listener; 1 message waits"));
+            assertThat(meters().find("coordination.messages.backlog")
+                            .tags("topic", "sales", "listener", "shipping")
+                            .gauges())
+                    .map(Gauge::value)
+                    .containsExactly(2.0);
+        });
+        assertThat(post("retirelistener", RETIRE_SHIPPING).path("retired").asBoolean())
+                .isTrue();
+        assertThat(post("retirelistener", RETIRE_SHIPPING).path("outcome").asString())
+                .contains("has no listener");
+
+        eventually(() -> {
+            assertThat(meters().find("coordination.messages.backlog")
+                            .tag("listener", "shipping")
+                            .gauges())
+                    .isEmpty();
+            assertThat(sentences())
+                    .anyMatch(it -> it.startsWith("The retired listener shipping has stored dead letters"));
+        });
+        assertThat(audited()).containsExactly("LISTENER_RETIRED");
+        assertThat(post("deadletters", ALL_OF_SHIPPING).path("outcome").asString())
+                .contains("The others stay", "has no listener");
+        assertThat(discard("subscriber=shipping&all=true")).isOne();
+    }
+
+    @Test
+    void hiddenDataAppearsNowhereAndOrdersAreOffByDefault() throws Exception {
+        startWeb("--coordination.page.hide-data=true", "--management.endpoint.deadletters.access=read-only");
+        startWorker("--coordination.page.hide-data=true");
+        failToShip(web, 1);
+
+        for (String endpoint : List.of("coordination", "coordinationpage", "deadletters")) {
+            eventually(() -> assertThat(get(endpoint).toString())
+                    .contains("IllegalStateException")
+                    .doesNotContain("secret"));
+        }
+        assertThat(page().findValues("actions")).isNotEmpty().allMatch(JsonNode::isEmpty);
+        assertThat(send("DELETE", "deadletters?subscriber=shipping&all=true").statusCode())
+                .isEqualTo(405);
+        assertThat(send("POST", "retirelistener").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void thePreviousFiguresAreShownWhileTheDatabaseHangs() throws Exception {
+        startWeb(ALLOW_ORDERS);
+        publish(web, "returns", 1);
+        eventually(() -> {
+            assertThat(get("coordination").at("/durable/listeners")).isNotEmpty();
+            assertThat(page().path("durableListeners")).isNotEmpty();
+        });
+
+        try (Connection connection = DriverManager.getConnection(database, "sa", "");
+                Statement statement = connection.createStatement()) {
+            statement.execute("set exclusive 1");
+            JsonNode durable = get("coordination").path("durable");
+            assertThat(durable.path("problem").asString()).startsWith("The database");
+            assertThat(durable.path("listeners")).isNotEmpty();
+            assertThat(sentences()).contains("web cannot read the backlogs and dead letters of durable listeners.");
+            assertThat(gauge("dead.letters.kept")).isZero();
+            statement.execute("set exclusive 0");
+        }
+
+        eventually(() ->
+                assertThat(get("coordination").path("durable").has("problem")).isFalse());
+    }
+
+    @Test
+    void aFailureOfTheDatabaseIsReportedWithoutItsMessageIfDataIsHidden() throws Exception {
+        startWeb("--coordination.page.hide-data=true", "--management.endpoint.deadletters.access=unrestricted");
+        web.getBean(JdbcTemplate.class).execute("alter table coordination_outbox_dead_letter drop column payload");
+        String failure = "The database call has failed: " + BadSqlGrammarException.class.getName();
+
+        eventually(() -> {
+            assertThat(get("coordination").at("/durable/problem").asString()).isEqualTo(failure);
+            assertThat(page().path("problems").findValuesAsString("Failure")).containsExactly(failure);
+        });
+        assertThat(get("deadletters").toString()).isEqualTo("{\"problem\":\"" + failure + "\"}");
+        assertThat(post("deadletters", ALL_OF_SHIPPING).path("outcome").asString())
+                .endsWith(failure);
+    }
+
+    private void startWeb(String... arguments) {
+        web = start("web", arguments, Application.class);
+    }
+
+    private ConfigurableApplicationContext startWorker(String... arguments) {
+        return start("worker", arguments, Application.class, Shipping.class);
+    }
+
+    private ConfigurableApplicationContext start(String node, String[] arguments, Class<?>... sources) {
+        running.push(new SpringApplicationBuilder(sources)
+                .properties(
+                        "server.port=0",
+                        "spring.datasource.url=" + database,
+                        "coordination.store=jdbc",
+                        "coordination.node-id=" + node,
+                        "coordination.peers.direct=false",
+                        "coordination.messages.topics.sales.publish=durable",
+                        "coordination.messages.topics.returns.publish=durable",
+                        "management.endpoints.web.exposure.include=*")
+                .run(arguments));
+        return running.element();
+    }
+
+    private static void publish(ConfigurableApplicationContext instance, String topic, int count) {
+        CrossInstanceSynchronizer messages = instance.getBean(CrossInstanceSynchronizer.class);
+        instance.getBean(TransactionTemplate.class)
+                .executeWithoutResult(transaction ->
+                        IntStream.range(0, count).forEach(number -> messages.publish(topic, "secret " + number)));
+    }
+
+    private static void failToShip(ConfigurableApplicationContext instance, int count) {
+        publish(instance, "sales", count);
+        awaitDeadLetters(instance, count);
+    }
+
+    private static void awaitDeadLetters(ConfigurableApplicationContext instance, long count) {
+        eventually(() -> assertThat(instance.getBean(DurableListeners.class).backlogs())
+                .filteredOn(backlog -> backlog.listener().equals("shipping"))
+                .singleElement()
+                .returns(0L, ListenerBacklog::messages)
+                .returns(count, ListenerBacklog::deadLetters));
+    }
+
+    private JsonNode page() throws Exception {
+        return get("coordinationpage");
+    }
+
+    private List<String> sentences() throws Exception {
+        return page().path("problems").findValuesAsString("sentence");
+    }
+
+    private String act(JsonNode action) throws Exception {
+        return post("coordinationpage", action.toString()).path("outcome").asString();
+    }
+
+    private int discard(String query) throws Exception {
+        return EndpointRequest.json(send("DELETE", "deadletters?" + query))
+                .path("discarded")
+                .asInt();
+    }
+
+    private JsonNode get(String endpoint) throws Exception {
+        return EndpointRequest.json(send("GET", endpoint));
+    }
+
+    private JsonNode post(String endpoint, String body) throws Exception {
+        return EndpointRequest.post(port(), endpoint, body);
+    }
+
+    private HttpResponse<String> send(String method, String endpoint) throws Exception {
+        return EndpointRequest.send(port(), method, endpoint, "");
+    }
+
+    private int port() {
+        return web.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
+    }
+
+    private MeterRegistry meters() {
+        return web.getBean(MeterRegistry.class);
+    }
+
+    private double gauge(String name) {
+        return meters().find("coordination.messages." + name).gauges().stream()
+                .mapToDouble(Gauge::value)
+                .sum();
+    }
+
+    private List<String> audited() {
+        return web.getBean(Application.class).audited.stream()
+                .map(AuditEvent::getType)
+                .toList();
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class Application {
+
+        private final List<AuditEvent> audited = new CopyOnWriteArrayList<>();
+
+        @EventListener
+        void audit(AuditApplicationEvent event) {
+            audited.add(event.getAuditEvent());
+        }
+    }
+
+    static class Board {
+
+        @CausalListener(topic = "returns", name = "board", attempts = 1)
+        void show(String order) {
+            throw new IllegalStateException("No room for " + order);
+        }
+    }
+
+    static class Shipping {
+
+        private final List<String> shipped = new CopyOnWriteArrayList<>();
+        private final AtomicInteger calls = new AtomicInteger();
+        private volatile boolean isDown = true;
+
+        @CausalListener(topic = "sales", name = "shipping", oncePerApplication = true, attempts = 1)
+        void ship(String order) {
+            calls.incrementAndGet();
+            if (isDown) {
+                throw new IllegalStateException("No carrier for " + order);
+            }
+            shipped.add(order);
+        }
+    }
+}
