@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Sends the messages that other processes have left in the outbox. Each process holds a lock while it runs. A process that gets the
@@ -95,7 +96,16 @@ final class AbandonedMessages {
         } catch (LockNotAcquiredException unavailable) {
             log.debug("The outbox is searched later for messages of instances that have ended", unavailable);
         } catch (RuntimeException failure) {
-            log.warn("The outbox was not searched for messages of instances that have ended: {}", failure.toString());
+            // A stop ends a takeover, and leaves the rest in the outbox
+            log.atLevel(
+                            isClosed
+                                            || failure.getCause() instanceof NotConfirmedException
+                                            || failure.getCause() instanceof MessageRefusedException
+                                    ? Level.DEBUG
+                                    : Level.WARN)
+                    .log(
+                            "The outbox was not searched for messages of instances that have ended: {}",
+                            failure.toString());
         }
         if (isClosed) {
             release();

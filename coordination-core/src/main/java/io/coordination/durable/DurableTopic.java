@@ -156,7 +156,8 @@ final class DurableTopic {
                     .filter(subscriber -> subscriber.options().inbox() != null)
                     .map(Subscriber::name)
                     .collect(Collectors.toSet());
-            Changes alsoUnused = store.cursors().change(name, progress -> Retention.leave(progress, node, mayReturn));
+            Changes unusedChanges =
+                    store.cursors().change(name, progress -> Retention.leave(progress, node, mayReturn));
         }
     }
 }

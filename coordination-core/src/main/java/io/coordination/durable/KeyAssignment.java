@@ -72,14 +72,16 @@ final class KeyAssignment {
                 byKey.computeIfAbsent(key, unused -> new ArrayList<>()).add(entry);
             }
         }
+        boolean areAllRowsKnown = found.earliest().size() <= poll.wanted();
         Stored stored = transaction.read(
-                List.copyOf(byKey.keySet()),
+                areAllRowsKnown ? List.of() : List.copyOf(byKey.keySet()),
                 due.stream().map(KeyRow::key).toList(),
                 Math.max(1, Math.min(MESSAGES_OF_ONE_KEY, MESSAGES / Math.max(1, due.size()))));
         List<Claim> claims = new ArrayList<>();
         due.forEach(row -> claim(row, stored.deliveries().getOrDefault(row.key(), List.of()), claims));
         // The messages of a key that has a row wait behind its earlier ones
-        byKey.keySet().removeIf(key -> stored.existing().contains(key) && !deleted.contains(key));
+        byKey.keySet()
+                .removeIf(key -> rows.containsKey(key) || (stored.existing().contains(key) && !deleted.contains(key)));
         addKeys(byKey, claims);
         long cursor = page.isEmpty() ? 0 : page.get(page.size() - 1).position();
         transaction.write(cursor, deliveries, List.copyOf(changed.values()), List.copyOf(deleted));

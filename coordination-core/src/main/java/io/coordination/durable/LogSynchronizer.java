@@ -100,11 +100,13 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
     private void unsubscribe(Subscriber<?> subscriber) {
         subscribers.remove(subscriber.name(), subscriber);
         for (DurableTopic topic : topics.byName.values()) {
-            for (LogListener listener : topic.listeners) {
-                if (listener.calls().subscriber.equals(subscriber) && topic.listeners.remove(listener)) {
-                    Object unused = listener.stop();
-                }
-            }
+            List<LogListener> ended = topic.listeners.stream()
+                    .filter(listener -> listener.calls().subscriber.equals(subscriber))
+                    .toList();
+            topic.listeners.removeAll(ended);
+            ended.forEach(listener -> {
+                Object unused = listener.stop();
+            });
         }
     }
 

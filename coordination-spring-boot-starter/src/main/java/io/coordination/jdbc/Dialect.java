@@ -167,6 +167,14 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Other
         return null;
     }
 
+    /**
+     * One statement that gives messages the positions after the head of their topic, and raises the head. It returns their number, or no
+     * row for none. Null if this database needs several.
+     */
+    default @Nullable Sql sequence(String log, String cursors, String headId, Sql firstIds) {
+        return null;
+    }
+
     /** The place of a column's value among texts, from 1. */
     default Sql placeIn(String column, List<String> texts) {
         return new Sql("case " + column + " ")

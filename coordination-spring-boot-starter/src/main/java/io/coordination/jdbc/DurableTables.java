@@ -81,14 +81,17 @@ final class DurableTables {
         return of.kind() == Kind.HEAD ? topicId(of.topic()) : id(of.topic(), of.listener(), of.node());
     }
 
-    /** Throws if the database does not answer. */
+    /** False also for a database or a mode in which the statements would not work. Throws if the database does not answer. */
     boolean exist() {
         try {
             return own.run(jdbc -> {
+                Dialect.of(jdbc).requireLocks(jdbc);
                 Stream.of(log, cursor, delivery, key, deadLetter)
-                        .forEach(table -> jdbc.execute("select 1 from " + table + " where 1 = 0"));
-                return !(Dialect.of(jdbc) instanceof OtherDialect);
+                        .forEach(table -> jdbc.execute("select 1 from " + table + " where 1 = 0 limit 1"));
+                return true;
             });
+        } catch (IllegalStateException unsupported) {
+            return false;
         } catch (DataAccessException failure) {
             if (SqlErrors.isTableUnusable(failure)) {
                 return false;

@@ -8,6 +8,7 @@ import io.coordination.durable.TopicLog.Originals;
 import io.coordination.jdbc.Dialect.Commit;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,11 +87,14 @@ final class ForeignMessages {
         List<Left> all = tables.bulkTransaction(statements ->
                 statements.query(find, (row, index) -> new Left(row.getString(1), row.getString(2), row.getLong(3))));
         for (Left left : all) {
-            boolean unused = tables.underLock(
-                    left.topic(), tables.topicId(left.topic()), tables::bulkTransaction, statements -> {
-                        adopt(statements, owner, left, originals);
-                        return true;
-                    });
+            Function<Statements, Boolean> adoption = statements -> {
+                adopt(statements, owner, left, originals);
+                return true;
+            };
+            // Messages without a number have no mark, and may be millions: the topic does not wait for them
+            boolean unused = left.sender() == null
+                    ? tables.bulkTransaction(adoption)
+                    : tables.underLock(left.topic(), tables.topicId(left.topic()), tables::bulkTransaction, adoption);
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -19,6 +20,9 @@ final class JdbcDeliveries implements Deliveries {
     private final DurableTables tables;
     private final CallersTransaction transaction;
     private final Supplier<PlatformTransactionManager> manager;
+
+    /** Known after the first message. */
+    private volatile boolean canPipeline;
 
     JdbcDeliveries(DurableTables tables, CallersTransaction transaction, Supplier<PlatformTransactionManager> manager) {
         this.tables = tables;
@@ -42,21 +46,48 @@ final class JdbcDeliveries implements Deliveries {
     @Override
     public boolean handle(ListenerName listener, long position, Inbox.Handling handling) throws Exception {
         String listenerId = tables.id(listener, "");
+        PlatformTransactionManager usual = manager.get();
         try {
-            return Objects.requireNonNull(new TransactionTemplate(manager.get()).execute(status -> {
-                requireOwnTransaction(listener);
-                Runnable requireIntact = watchForRollback(listener);
-                HandlingFailedException.run(handling);
-                requireIntact.run();
-                boolean isOurs = delete(listenerId, position);
-                if (!isOurs) {
-                    status.setRollbackOnly();
-                }
-                return isOurs;
-            }));
+            return canPipeline && DeleteWithCommit.canReplace(usual)
+                    ? deleteWithCommit(
+                            new DeleteWithCommit(
+                                    (DataSourceTransactionManager) usual,
+                                    transaction,
+                                    delete(tables, listenerId, position)),
+                            listener,
+                            handling)
+                    : deleteBeforeCommit(usual, listener, position, handling);
         } catch (HandlingFailedException checked) {
             throw checked.failure;
         }
+    }
+
+    private boolean deleteWithCommit(DeleteWithCommit transactions, ListenerName listener, Inbox.Handling handling) {
+        try {
+            new TransactionTemplate(transactions).executeWithoutResult(status -> {
+                requireOwnTransaction(listener);
+                HandlingFailedException.run(handling);
+            });
+            return true;
+        } catch (DeleteWithCommit.NothingDeletedException lost) {
+            return false;
+        }
+    }
+
+    private boolean deleteBeforeCommit(
+            PlatformTransactionManager transactions, ListenerName listener, long position, Inbox.Handling handling) {
+        return Objects.requireNonNull(new TransactionTemplate(transactions).execute(status -> {
+            requireOwnTransaction(listener);
+            canPipeline = transaction.runInside(jdbc -> Dialect.of(jdbc).canPipeline(jdbc));
+            Runnable requireIntact = watchForRollback(listener);
+            HandlingFailedException.run(handling);
+            requireIntact.run();
+            boolean isOurs = delete(tables.id(listener, ""), position);
+            if (!isOurs) {
+                status.setRollbackOnly();
+            }
+            return isOurs;
+        }));
     }
 
     private void requireOwnTransaction(ListenerName listener) {

@@ -80,29 +80,32 @@ final class JdbcTopicLog implements TopicLog {
     @Override
     public int sequence(String topic, int maximum) {
         String topicId = tables.topicId(topic);
-        return tables.transaction(Purpose.RENEWAL, Commit.DURABLE, statements -> {
+        Sql firstIds = new Sql(
+                "select id from " + tables.log + " where topic_id = ? and log_position = 0"
+                        + " order by topic_id, log_position, committed_at, message_number limit ?",
+                topicId,
+                maximum);
+        List<Long> count = tables.transaction(Purpose.RENEWAL, Commit.DURABLE, statements -> {
             List<Long> head = tables.lock(statements, topicId);
-            List<String> ids = statements.queryNow(
-                    new Sql(
-                            "select id from " + tables.log + " where topic_id = ? and log_position = 0"
-                                    + " order by topic_id, log_position, committed_at, message_number limit ?",
-                            topicId,
-                            maximum),
-                    DurableTables::text);
-            if (ids.isEmpty() || head.isEmpty()) {
-                return 0;
+            Sql atOnce = statements.dialect.sequence(tables.log, tables.cursor, topicId, firstIds);
+            if (atOnce != null) {
+                return statements.query(atOnce, DurableTables::number);
             }
-            Dialect dialect = statements.dialect;
-            statements.execute(new Sql("update " + dialect.byId(tables.log) + " set log_position = ? + ", head.get(0))
-                    .add(dialect.placeIn("id", ids))
-                    .add(" where ")
-                    .add(dialect.in("id", ids)));
-            statements.execute(new Sql(
-                    "update " + tables.cursor + " set log_position = ? where id = ?",
-                    head.get(0) + ids.size(),
-                    topicId));
-            return ids.size();
+            List<String> ids = statements.queryNow(firstIds, DurableTables::text);
+            return ids.isEmpty() || head.isEmpty() ? List.of() : List.of(number(statements, topicId, head.get(0), ids));
         });
+        return count.isEmpty() ? 0 : Math.toIntExact(count.get(0));
+    }
+
+    private long number(Statements statements, String topicId, long head, List<String> ids) {
+        Dialect dialect = statements.dialect;
+        statements.execute(new Sql("update " + dialect.byId(tables.log) + " set log_position = ? + ", head)
+                .add(dialect.placeIn("id", ids))
+                .add(" where ")
+                .add(dialect.in("id", ids)));
+        statements.execute(
+                new Sql("update " + tables.cursor + " set log_position = ? where id = ?", head + ids.size(), topicId));
+        return ids.size();
     }
 
     @Override

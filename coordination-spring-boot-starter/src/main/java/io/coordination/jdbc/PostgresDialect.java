@@ -5,6 +5,7 @@ import io.coordination.lock.Permit;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,13 @@ record PostgresDialect() implements Dialect {
 
     /** These settings end with the statement's transaction, so they leave nothing behind in a pool or PgBouncer. */
     private static final String LOCK_TIMEOUT = "set_config('lock_timeout', '500ms', true)";
+
+    /** A crash must not undo a grant or a position, whatever the server is set to. Stronger settings stay. */
+    private static final String FLUSH =
+            "set_config('synchronous_commit', replace(current_setting('synchronous_commit'), 'off', 'on'), true)";
+
+    /** One expression, for statements that grant locks. */
+    private static final String GRANT_SETTINGS = "(" + LOCK_TIMEOUT + " || " + FLUSH + ")";
 
     /** A plan that was made for a small table is kept while the table grows. And only the index locks rows in the same order everywhere. */
     private static final String USE_INDEX =
@@ -88,14 +96,6 @@ record PostgresDialect() implements Dialect {
     }
 
     @Override
-    public @Nullable String durabilityWarning(JdbcOperations jdbc) {
-        return "off".equals(jdbc.queryForObject("select current_setting('synchronous_commit')", String.class))
-                ? "PostgreSQL may forget a granted lock in a crash, as synchronous_commit is off: two instances can then hold one lock. Turn it on for the"
-                        + " connections of the locks, for example with a user of their own in coordination.jdbc.data-source."
-                : null;
-    }
-
-    @Override
     public List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims) {
         List<LeaseRow> taken = claims.size() == 1 ? takeIfUnwanted(jdbc, rules, claims.get(0)) : List.of();
         return taken.isEmpty() ? takeAll(jdbc, rules, claims) : taken;
@@ -105,7 +105,7 @@ record PostgresDialect() implements Dialect {
     private List<LeaseRow> takeIfUnwanted(JdbcOperations jdbc, TakeRules rules, Claim claim) {
         String upsert = "insert into " + rules.table() + " as held " + rules.columns() + " select "
                 + rules.row("?, ?, ?, ?, ?, ?", now(), "?")
-                + " where " + LOCK_TIMEOUT
+                + " where " + GRANT_SETTINGS
                 + " is not null on conflict (id) do update set owner = excluded.owner, ticket = excluded.ticket, thread = excluded.thread,"
                 + " lease_until = excluded.lease_until, token_base = greatest(held.token_base + 1, excluded.token_base), next_owner = '', next_ticket = 0"
                 + " where held.owner = '' and held.lease_until <= excluded.token_base and held.next_owner in ('', excluded.owner)"
@@ -123,7 +123,7 @@ record PostgresDialect() implements Dialect {
                         + rules.row("id, lock_name, lock_key, owner, ticket, thread", now(), "lease")
                         + " from unnest(cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as bigint[]), cast(? as text[]),"
                         + " cast(? as bigint[])) as claims(id, lock_name, lock_key, owner, ticket, thread, lease) where (select "
-                        + LOCK_TIMEOUT + ") is not null on conflict (id) do update set " + CHANGES
+                        + GRANT_SETTINGS + ") is not null on conflict (id) do update set " + CHANGES
                         + " returning " + LeaseRow.columns(now()),
                 texts(claims, Claim::id),
                 texts(claims, Claim::name),
@@ -148,7 +148,7 @@ record PostgresDialect() implements Dialect {
                         now(),
                         Permit.SEPARATOR,
                         LeaseRow.RESERVATION,
-                        LOCK_TIMEOUT),
+                        GRANT_SETTINGS),
                 texts(searches, PermitClaim::beginningOfId),
                 texts(searches, each -> hex.formatHex(each.first().lock().key().getBytes(StandardCharsets.UTF_8))),
                 texts(claims, Claim::name),
@@ -177,7 +177,7 @@ record PostgresDialect() implements Dialect {
     /** The settings go before the statement, in the same round trip and transaction. */
     @Override
     public int update(JdbcOperations jdbc, Sql sql, Commit commit) {
-        String settings = "select " + LOCK_TIMEOUT + USE_INDEX + (commit == Commit.DURABLE ? "" : ASYNCHRONOUS_COMMIT);
+        String settings = "select " + LOCK_TIMEOUT + USE_INDEX + flushing(commit);
         return Objects.requireNonNull(jdbc.execute(settings + "; " + sql.text(), (PreparedStatement statement) -> {
             new ArgumentPreparedStatementSetter(sql.values()).setValues(statement);
             statement.execute();
@@ -186,18 +186,26 @@ record PostgresDialect() implements Dialect {
         }));
     }
 
+    private static String flushing(Commit commit) {
+        return commit == Commit.DURABLE ? ", " + FLUSH : ASYNCHRONOUS_COMMIT;
+    }
+
     /** Planned anew each time, for the present size of the table. With {@code prepareThreshold=-1} the driver cannot send settings before a query. */
     @Override
     public <T> List<T> query(JdbcOperations jdbc, Sql sql, RowMapper<T> mapper) {
         return jdbc.query(
                 sql.text(),
                 statement -> {
-                    if (HAS_DRIVER && statement.isWrapperFor(PGStatement.class)) {
-                        statement.unwrap(PGStatement.class).setPrepareThreshold(0);
-                    }
+                    planAnew(statement);
                     new ArgumentPreparedStatementSetter(sql.values()).setValues(statement);
                 },
                 mapper);
+    }
+
+    static void planAnew(PreparedStatement statement) throws SQLException {
+        if (HAS_DRIVER && statement.isWrapperFor(PGStatement.class)) {
+            statement.unwrap(PGStatement.class).setPrepareThreshold(0);
+        }
     }
 
     @Override
@@ -218,7 +226,7 @@ record PostgresDialect() implements Dialect {
     public List<String> settings(Commit commit) {
         return List.of("select " + LOCK_TIMEOUT + USE_INDEX
                 + ", set_config('jit', 'off', true), set_config('idle_in_transaction_session_timeout', '5s', true)"
-                + (commit == Commit.DURABLE ? "" : ASYNCHRONOUS_COMMIT));
+                + flushing(commit));
     }
 
     @Override
@@ -232,9 +240,18 @@ record PostgresDialect() implements Dialect {
     }
 
     @Override
-    public Sql placeIn(String column, List<String> texts) {
-        return new Sql("array_position(cast(? as text[]), cast(" + column + " as text))", (Object)
-                texts.toArray(String[]::new));
+    public Sql sequence(String log, String cursors, String headId, Sql firstIds) {
+        return new Sql("with next as (select cast(array(")
+                .add(firstIds)
+                .add(
+                        ") as text[]) as ids), numbered as (update " + log
+                                + " set log_position = (select log_position from " + cursors + " where id = ?)"
+                                + " + array_position((select ids from next), cast(id as text)) where id = any(cast((select ids from next) as text[])) returning 1)"
+                                + " update " + cursors
+                                + " set log_position = log_position + (select count(*) from numbered)"
+                                + " where id = ? and exists (select from numbered) returning (select count(*) from numbered)",
+                        headId,
+                        headId);
     }
 
     @Override

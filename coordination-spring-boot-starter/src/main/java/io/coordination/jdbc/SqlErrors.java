@@ -48,6 +48,10 @@ final class SqlErrors {
         return lacksRights(failure) || state(failure).startsWith("42");
     }
 
+    static boolean isDivisionByZero(Exception failure) {
+        return state(failure).equals("22012");
+    }
+
     private static boolean lacksRights(Exception failure) {
         return state(failure).equals(NO_RIGHT_IN_POSTGRES) || NO_RIGHT.contains(code(failure));
     }

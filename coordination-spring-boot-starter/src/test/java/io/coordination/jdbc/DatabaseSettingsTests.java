@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mariadb.jdbc.MariaDbDataSource;
 import org.postgresql.ds.PGSimpleDataSource;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 
@@ -108,12 +109,27 @@ class DatabaseSettingsTests {
     }
 
     @Test
-    void commitsThatDoNotWaitForTheDiskAreReported() {
-        String url = ((PGSimpleDataSource) RealDatabase.POSTGRESQL.unpooled()).getURL()
-                + "&user=postgres&options=-c%20synchronous_commit=";
+    void grantsWaitForTheDiskWhateverPostgresqlIsSetTo() {
+        DataSource data = new DriverManagerDataSource(((PGSimpleDataSource) RealDatabase.POSTGRESQL.unpooled()).getURL()
+                + "&user=postgres&options=-c%20synchronous_commit=off");
+        LockTable table = StoppedClock.newTable(data);
+        JdbcTemplate jdbc = new JdbcTemplate(data);
+        jdbc.execute(
+                "create table flushes (setting text); create function note_flush() returns trigger language plpgsql as"
+                        + " 'begin insert into flushes values (current_setting(''synchronous_commit'')); return null; end';"
+                        + " create trigger noted after insert on " + table.name()
+                        + " for each row execute function note_flush()");
 
-        assertThat(warning(new DriverManagerDataSource(url + "off"))).contains("synchronous_commit is off");
-        assertThat(warning(new DriverManagerDataSource(url + "local"))).isNull();
+        assertThatNoException()
+                .isThrownBy(() -> new JdbcLeaseStore(data, table, PATIENCE, null).acquire(request("a", 1)));
+
+        assertThat(jdbc.queryForList("select setting from flushes", String.class))
+                .containsExactly("on");
+        assertThat(warning(data)).isNull();
+    }
+
+    @Test
+    void commitsOfMariaDbThatDoNotWaitForTheDiskAreReported() {
         assertThat(warning(RealDatabase.MARIADB.dataSource())).contains("innodb_flush_log_at_trx_commit is 0");
     }
 

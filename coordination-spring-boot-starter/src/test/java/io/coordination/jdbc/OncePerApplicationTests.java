@@ -26,7 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -157,28 +159,32 @@ class OncePerApplicationTests {
         assertThat(shop.shipments()).hasSize(301);
     }
 
-    @Test
-    void whenTwoInstancesRunOneMessageOnlyOneCommits() throws Exception {
+    /** On PostgreSQL, messages after an instance's first one are recorded together with their commit. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void whenTwoInstancesRunOneMessageOnlyOneCommits(int handledBefore) throws Exception {
         CountDownLatch isPaused = new CountDownLatch(1);
         CountDownLatch resumes = new CountDownLatch(1);
         Instance paused = shop.start("paused", once("shipping", message -> {
             shop.ship(message.payload());
-            isPaused.countDown();
-            resumes.await();
+            if (message.payload().equals("k0 " + handledBefore)) {
+                isPaused.countDown();
+                resumes.await();
+            }
         }));
-        shop.sell(paused, orders(2, 1));
+        shop.sell(paused, orders(3, 1));
         isPaused.await();
 
         shop.start("other", shipping());
         eventually(() -> {
             // As if the lease had ended
             shop.jdbc.update("update logged_outbox_key set due_at = 0 where owner like 'paused/%'");
-            assertThat(shop.shipments()).hasSize(2);
+            assertThat(shop.shipments()).hasSize(3);
         });
         resumes.countDown();
         paused.close();
 
-        assertThat(shop.shipments()).containsExactlyInAnyOrderElementsOf(orders(2, 1));
+        assertThat(shop.shipments()).containsExactlyInAnyOrderElementsOf(orders(3, 1));
     }
 
     @Test

@@ -80,7 +80,8 @@ public final class DeadLettersEndpoint {
             String reason = "The request must have either the parameter id or all=true.";
             throw new InvalidEndpointRequestException(reason, reason);
         }
-        Result result = stored == null ? new Result(0, NOT_DURABLE) : stored.discard(subscriber, id, Operator.of(security));
+        Result result =
+                stored == null ? new Result(0, NOT_DURABLE) : stored.discard(subscriber, id, Operator.of(security));
         return new Discarded(result.count(), result.outcome());
     }
 

@@ -60,9 +60,9 @@ class DurableWalkTests {
                         Mutant.of(Dispatcher.class, "isStopped || now >= held.beginBy", "isStopped")
                                 .and(Dispatcher.class, "held -> held.beginBy", "held -> Alarm.NEVER")),
                 new Mutation(
-                        "new messages ignore the row of their key",
+                        "new messages ignore rows that were not read",
                         overtook + "|" + withoutLease,
-                        Mutant.of(KeyAssignment.class, "stored.existing().contains(key) &&", "stored == null &&")),
+                        Mutant.of(KeyAssignment.class, "found.earliest().size() <= poll.wanted();", "true;")),
                 new Mutation(
                         "a former owner gives a key back",
                         taken,

@@ -1,0 +1,65 @@
+package io.coordination.jdbc;
+
+import java.sql.PreparedStatement;
+import java.util.Objects;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+
+/**
+ * Runs the transaction of one message on PostgreSQL, and sends the delete of its delivery together with the commit. That saves a third of
+ * the round trips of a short listener. The application's manager takes part in this transaction, as it finds it by the data source.
+ */
+final class DeleteWithCommit extends JdbcTransactionManager {
+
+    private static final long serialVersionUID = 1L;
+
+    /** The row was gone, and the transaction is rolled back. */
+    static final class NothingDeletedException extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        NothingDeletedException(Throwable cause) {
+            super(cause);
+        }
+    }
+
+    private final transient CallersTransaction transaction;
+    private final transient Sql delete;
+
+    DeleteWithCommit(DataSourceTransactionManager usual, CallersTransaction transaction, Sql delete) {
+        super(Objects.requireNonNull(usual.getDataSource()));
+        this.transaction = transaction;
+        this.delete = delete;
+        setDefaultTimeout(usual.getDefaultTimeout());
+        setTransactionExecutionListeners(usual.getTransactionExecutionListeners());
+    }
+
+    /** Other managers, such as that of JPA, may write during their commit. */
+    static boolean canReplace(PlatformTransactionManager manager) {
+        return (manager.getClass() == JdbcTransactionManager.class
+                        || manager.getClass() == DataSourceTransactionManager.class)
+                && ((DataSourceTransactionManager) manager).getTransactionSynchronization() == SYNCHRONIZATION_ALWAYS;
+    }
+
+    @Override
+    protected void doCommit(DefaultTransactionStatus status) {
+        // Without a deleted row the statement fails, and the server skips the commit
+        String sql = "with deleted as (" + delete.text() + " returning 1) select 1 / count(*) from deleted; commit";
+        try {
+            boolean unused = transaction.runInside(jdbc ->
+                    Boolean.TRUE.equals(jdbc.execute(sql, (PreparedStatement statement) -> {
+                        PostgresDialect.planAnew(statement);
+                        new ArgumentPreparedStatementSetter(delete.values()).setValues(statement);
+                        return statement.execute();
+                    })));
+        } catch (DataAccessException failure) {
+            throw SqlErrors.isDivisionByZero(failure) ? new NothingDeletedException(failure) : failure;
+        }
+        // The driver sends nothing, but the pool learns that the transaction has ended
+        super.doCommit(status);
+    }
+}
