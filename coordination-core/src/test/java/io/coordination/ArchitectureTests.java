@@ -55,6 +55,7 @@ class ArchitectureTests {
             io.coordination.causal.CrossInstanceSynchronizer
             io.coordination.causal.DeadLetter
             io.coordination.causal.DeadLetters
+            io.coordination.causal.Envelope
             io.coordination.causal.Guarantee
             io.coordination.causal.Inbox
             io.coordination.causal.KeptDeadLetters
@@ -87,6 +88,7 @@ class ArchitectureTests {
             io.coordination.channel.Greeting
             io.coordination.channel.Lane
             io.coordination.channel.LinkException
+            io.coordination.channel.MalformedMessageException
             io.coordination.channel.Member
             io.coordination.channel.MemberChange
             io.coordination.channel.MemberState
@@ -97,10 +99,31 @@ class ArchitectureTests {
             io.coordination.channel.Transport
             io.coordination.channel.WireReader
             io.coordination.channel.WireWriter
+            io.coordination.connection.ConnectionState
+            io.coordination.connection.ConnectionStateSynchronizer
+            io.coordination.connection.ConnectionStatus
+            io.coordination.connection.ConnectionsBuilder
+            io.coordination.deadlock.DeadlockDetector
             io.coordination.discovery.DirectTransport
             io.coordination.discovery.Discovery
             io.coordination.discovery.Mailbox
             io.coordination.discovery.Registry
+            io.coordination.durable.Cursor
+            io.coordination.durable.Cursors
+            io.coordination.durable.DeadLetterStore
+            io.coordination.durable.Deliveries
+            io.coordination.durable.DurableContext
+            io.coordination.durable.DurableListeners
+            io.coordination.durable.DurableStore
+            io.coordination.durable.DurableTopics
+            io.coordination.durable.KeyTransaction
+            io.coordination.durable.ListenerBacklog
+            io.coordination.durable.ListenerName
+            io.coordination.durable.LogEntry
+            io.coordination.durable.OncePerApplication
+            io.coordination.durable.StoredDeadLetter
+            io.coordination.durable.TopicLog
+            io.coordination.durable.TopicProgress
             io.coordination.election.Candidate
             io.coordination.election.CoordinatorBuilder
             io.coordination.election.ElectionObserver
@@ -118,6 +141,8 @@ class ArchitectureTests {
             io.coordination.lock.AcquireAnswer
             io.coordination.lock.Acquisition
             io.coordination.lock.BlockingLeaseStore
+            io.coordination.lock.Deadlock
+            io.coordination.lock.DeadlockSearch
             io.coordination.lock.DistributedLockManager
             io.coordination.lock.EndedLease
             io.coordination.lock.Fence
@@ -126,29 +151,35 @@ class ArchitectureTests {
             io.coordination.lock.Lease
             io.coordination.lock.LeaseBatches
             io.coordination.lock.LeaseFrame
-            io.coordination.lock.LeaseRelease
-            io.coordination.lock.StoreCounts
             io.coordination.lock.LeaseLoss
             io.coordination.lock.LeaseLostException
+            io.coordination.lock.LeaseRelease
             io.coordination.lock.LeaseRequest
             io.coordination.lock.LeaseState
             io.coordination.lock.LeaseStore
             io.coordination.lock.LocalLeaseStore
+            io.coordination.lock.LockDeadlockException
             io.coordination.lock.LockManagerBuilder
             io.coordination.lock.LockNotAcquiredException
             io.coordination.lock.LockObserver
             io.coordination.lock.LockOptions
+            io.coordination.lock.LockSet
+            io.coordination.lock.LockSets
             io.coordination.lock.LockStatus
             io.coordination.lock.LockedBody
             io.coordination.lock.LockedRun
             io.coordination.lock.LockedWorkListener
+            io.coordination.lock.LongWaits
             io.coordination.lock.OnLost
+            io.coordination.lock.Permit
+            io.coordination.lock.PermitStatus
             io.coordination.lock.PolledLeaseStore
             io.coordination.lock.ReleaseAnswer
             io.coordination.lock.RenewAnswer
             io.coordination.lock.Resource
             io.coordination.lock.SharedWakeUps
             io.coordination.lock.StaleTokenException
+            io.coordination.lock.StoreCounts
             io.coordination.lock.ThreadedLeaseStore
             io.coordination.lock.Ticket
             io.coordination.lock.WakeUps
@@ -185,7 +216,6 @@ class ArchitectureTests {
             io.coordination.peer.DataDirectory
             io.coordination.peer.DataDirectoryException
             io.coordination.peer.Envelope
-            io.coordination.channel.MalformedMessageException
             io.coordination.peer.NoMajorityException
             io.coordination.peer.PeerGroup
             io.coordination.peer.PeerLeaseStore
@@ -197,6 +227,7 @@ class ArchitectureTests {
             io.coordination.runtime.BriefSpin
             io.coordination.runtime.Callbacks
             io.coordination.runtime.EffectQueue
+            io.coordination.runtime.InterruptibleThread
             io.coordination.runtime.Observers
             io.coordination.runtime.RunningBody
             io.coordination.runtime.SecureNonces
@@ -204,31 +235,17 @@ class ArchitectureTests {
             io.coordination.runtime.SystemScheduler
             io.coordination.runtime.SystemTimeSource
             io.coordination.runtime.Workers
-            io.coordination.runtime.InterruptibleThread
-            io.coordination.connection.ConnectionState
-            io.coordination.connection.ConnectionStateSynchronizer
-            io.coordination.connection.ConnectionStatus
-            io.coordination.connection.ConnectionsBuilder
-            io.coordination.deadlock.DeadlockDetector
-            io.coordination.lock.Deadlock
-            io.coordination.lock.DeadlockSearch
-            io.coordination.lock.LockDeadlockException
-            io.coordination.lock.LockSet
-            io.coordination.lock.LockSets
-            io.coordination.lock.LongWaits
-            io.coordination.lock.Permit
-            io.coordination.lock.PermitStatus
             io.coordination.state.AtomicStateManager
+            io.coordination.state.InvalidDefinitionException
             io.coordination.state.SharedStateException
             io.coordination.state.SharedStateStore
             io.coordination.state.SharedStates
-            io.coordination.state.StoredState
-            io.coordination.state.InvalidDefinitionException
             io.coordination.state.StateDefinition
             io.coordination.state.StateDefinitionBuilder
             io.coordination.state.StateListener
             io.coordination.state.StateManagers
             io.coordination.state.StateObserver
+            io.coordination.state.StoredState
             io.coordination.state.TransitionBuilder
             io.coordination.state.TransitionContext
             io.coordination.state.TransitionFailedException

@@ -39,50 +39,45 @@ class ArchitectureTests {
             io.coordination.annotation.AtomicOperation
             io.coordination.annotation.CausalListener
             io.coordination.annotation.LeaderOnly
+            io.coordination.annotation.OnStoreFailure
+            io.coordination.annotation.SchedulerLock
             io.coordination.annotation.WhenBusy
             io.coordination.annotation.WithLock
             io.coordination.jdbc.DedicatedConnections
             io.coordination.jdbc.EndedTransactions
             io.coordination.jdbc.FenceTable
+            io.coordination.jdbc.InboxCleanup
             io.coordination.jdbc.InboxTable
+            io.coordination.jdbc.JdbcDurableStore
             io.coordination.jdbc.JdbcFencingGuard
             io.coordination.jdbc.JdbcInbox
             io.coordination.jdbc.JdbcLeaseStore
             io.coordination.jdbc.JdbcOutbox
             io.coordination.jdbc.JdbcRegistry
+            io.coordination.jdbc.JdbcStateStore
+            io.coordination.jdbc.LockTable
             io.coordination.jdbc.MailboxTable
             io.coordination.jdbc.NetworkTimeout
             io.coordination.jdbc.OutboxTable
-            io.coordination.jdbc.TableMailbox
-            io.coordination.redis.RedisMailbox
-            io.coordination.redis.RedisRegistry
-            io.coordination.spring.adapter.CoordinationLockProvider
-            io.coordination.spring.adapter.CoordinationLockRegistry
-            io.coordination.spring.adapter.SideBySide
-            io.coordination.spring.autoconfigure.CoordinationDiscoveryAutoConfiguration
-            io.coordination.spring.autoconfigure.CoordinationPageAutoConfiguration
-            io.coordination.spring.autoconfigure.CoordinationWebSocketAutoConfiguration
-            io.coordination.spring.autoconfigure.JdbcOutboxAutoConfiguration
-            io.coordination.jdbc.LockTable
-            io.coordination.jdbc.JdbcStateStore
+            io.coordination.jdbc.PostgresWakeUps
             io.coordination.jdbc.SpringTransactions
             io.coordination.jdbc.StateTable
-            io.coordination.redis.RedisStateStore
-            io.coordination.spring.autoconfigure.SharedStatesAutoConfiguration
-            io.coordination.jdbc.PostgresWakeUps
+            io.coordination.jdbc.TableMailbox
             io.coordination.redis.DedicatedRedisConnections
             io.coordination.redis.RedisLeaseStore
+            io.coordination.redis.RedisMailbox
+            io.coordination.redis.RedisRegistry
+            io.coordination.redis.RedisStateStore
             io.coordination.redis.RedisWakeUps
-            io.coordination.annotation.OnStoreFailure
-            io.coordination.annotation.SchedulerLock
-            io.coordination.spring.autoconfigure.JdbcLocksAutoConfiguration
-            io.coordination.spring.autoconfigure.RedisLocksAutoConfiguration
+            io.coordination.spring.actuate.ConnectionRow
             io.coordination.spring.actuate.CoordinationEndpoint
             io.coordination.spring.actuate.CoordinationHealthIndicator
             io.coordination.spring.actuate.CoordinationNode
             io.coordination.spring.actuate.CoordinationReport
-            io.coordination.spring.actuate.ConnectionRow
             io.coordination.spring.actuate.DeadLettersEndpoint
+            io.coordination.spring.actuate.DurableOrders
+            io.coordination.spring.actuate.DurableReport
+            io.coordination.spring.actuate.DurableView
             io.coordination.spring.actuate.ElectionRow
             io.coordination.spring.actuate.LockHistory
             io.coordination.spring.actuate.LockReleaseEndpoint
@@ -96,42 +91,66 @@ class ArchitectureTests {
             io.coordination.spring.actuate.Operator
             io.coordination.spring.actuate.PeerReport
             io.coordination.spring.actuate.PeerStatus
+            io.coordination.spring.actuate.RetireListenerEndpoint
             io.coordination.spring.actuate.StateRow
             io.coordination.spring.actuate.StatesView
+            io.coordination.spring.adapter.CoordinationLockProvider
+            io.coordination.spring.adapter.CoordinationLockRegistry
+            io.coordination.spring.adapter.SideBySide
+            io.coordination.spring.autoconfigure.AnnotatedMethodsAutoConfiguration
             io.coordination.spring.autoconfigure.CoordinationAutoConfiguration
+            io.coordination.spring.autoconfigure.CoordinationDiscoveryAutoConfiguration
             io.coordination.spring.autoconfigure.CoordinationElectionAutoConfiguration
             io.coordination.spring.autoconfigure.CoordinationEndpointAutoConfiguration
             io.coordination.spring.autoconfigure.CoordinationHealthAutoConfiguration
             io.coordination.spring.autoconfigure.CoordinationMessagesAutoConfiguration
             io.coordination.spring.autoconfigure.CoordinationMetricsAutoConfiguration
             io.coordination.spring.autoconfigure.CoordinationOperationsAutoConfiguration
+            io.coordination.spring.autoconfigure.CoordinationPageAutoConfiguration
             io.coordination.spring.autoconfigure.CoordinationPeersAutoConfiguration
             io.coordination.spring.autoconfigure.CoordinationProperties
             io.coordination.spring.autoconfigure.CoordinationStateAutoConfiguration
+            io.coordination.spring.autoconfigure.CoordinationWebSocketAutoConfiguration
             io.coordination.spring.autoconfigure.DeadLettersEndpointAutoConfiguration
+            io.coordination.spring.autoconfigure.DeadlockDetectionAutoConfiguration
+            io.coordination.spring.autoconfigure.DurableTopicsAutoConfiguration
             io.coordination.spring.autoconfigure.ElectionProperties
+            io.coordination.spring.autoconfigure.ExactlyOnceAutoConfiguration
             io.coordination.spring.autoconfigure.JdbcFencingAutoConfiguration
             io.coordination.spring.autoconfigure.JdbcInboxAutoConfiguration
+            io.coordination.spring.autoconfigure.JdbcLocksAutoConfiguration
+            io.coordination.spring.autoconfigure.JdbcOutboxAutoConfiguration
             io.coordination.spring.autoconfigure.LockReleaseEndpointAutoConfiguration
             io.coordination.spring.autoconfigure.MessageProperties
             io.coordination.spring.autoconfigure.OperationProperties
-            io.coordination.spring.autoconfigure.AnnotatedMethodsAutoConfiguration
-            io.coordination.spring.autoconfigure.DeadlockDetectionAutoConfiguration
             io.coordination.spring.autoconfigure.PermitLimitsAutoConfiguration
+            io.coordination.spring.autoconfigure.RedisLocksAutoConfiguration
+            io.coordination.spring.autoconfigure.RetireListenerEndpointAutoConfiguration
+            io.coordination.spring.autoconfigure.SharedStatesAutoConfiguration
             io.coordination.spring.event.LeaderChanged
             io.coordination.spring.event.LeadershipGranted
             io.coordination.spring.event.LeadershipRevoked
             io.coordination.spring.event.OperationsStalled
             io.coordination.spring.event.RollbackFailed
             io.coordination.spring.event.StateChanged
+            io.coordination.spring.fresh.FreshDataAutoConfiguration
             io.coordination.spring.message.JsonPayloadCodec
             io.coordination.spring.message.PlainPayloadCodec
-            io.coordination.spring.metrics.MetersBinding
+            io.coordination.spring.method.AnnotatedMethodsConfiguration
+            io.coordination.spring.method.CallInterruptedException
+            io.coordination.spring.method.ConfiguredLocks
+            io.coordination.spring.method.InvalidAnnotationException
+            io.coordination.spring.method.LockNameListener
+            io.coordination.spring.method.LockSettings
+            io.coordination.spring.method.NumberText
+            io.coordination.spring.method.SubscriberRegistry
+            io.coordination.spring.metrics.BacklogMeters
+            io.coordination.spring.metrics.DefaultOperationObservationConvention
             io.coordination.spring.metrics.ElectionMeters
             io.coordination.spring.metrics.LockMeters
-            io.coordination.spring.metrics.DefaultOperationObservationConvention
             io.coordination.spring.metrics.MessageGauges
             io.coordination.spring.metrics.MessageMeters
+            io.coordination.spring.metrics.MetersBinding
             io.coordination.spring.metrics.ObservedOperations
             io.coordination.spring.metrics.OperationGauges
             io.coordination.spring.metrics.OperationMeters
@@ -139,20 +158,11 @@ class ArchitectureTests {
             io.coordination.spring.metrics.OperationObservationConvention
             io.coordination.spring.metrics.PeerMeters
             io.coordination.spring.metrics.StateMeters
-            io.coordination.spring.method.AnnotatedMethodsConfiguration
-            io.coordination.spring.method.CallInterruptedException
-            io.coordination.spring.method.ConfiguredLocks
-            io.coordination.spring.method.InvalidAnnotationException
-            io.coordination.spring.method.LockNameListener
-            io.coordination.spring.method.LockSettings
-            io.coordination.spring.method.SubscriberRegistry
             io.coordination.spring.metrics.TurnTimes
             io.coordination.spring.page.CoordinationPageEndpoint
             io.coordination.spring.page.OpenTransactions
             io.coordination.spring.page.PageSettings
             io.coordination.spring.page.Timeline
-            io.coordination.spring.fresh.FreshDataAutoConfiguration
-            io.coordination.spring.method.NumberText
             io.coordination.spring.permits.PermitLimits
             io.coordination.spring.surroundings.LayeredSurroundings
             io.coordination.spring.surroundings.LogKeys

@@ -27,17 +27,17 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
     private static final int MAXIMUM = 1_000;
     private static final Duration UNTIL_HANDLED = Duration.ofDays(365);
 
-    private final DurableTopics topics;
+    private final LocalTopics topics;
     private final DurableStore store;
     private final String node;
 
     /** The exceptions of this instance's latest dead letters, by their ids. */
     private final Map<String, Throwable> causes = new LinkedHashMap<>();
 
-    Backlogs(DurableTopics topics, DurableContext context) {
+    Backlogs(LocalTopics topics) {
         this.topics = topics;
-        this.store = context.store();
-        this.node = context.self().nodeId();
+        this.store = topics.context.store();
+        this.node = topics.context.self().nodeId();
     }
 
     @Override
@@ -152,15 +152,20 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
 
     // ---- for KeptDeadLetters
 
-    synchronized void remember(String deadLetter, Throwable cause) {
-        causes.put(deadLetter, cause);
-        if (causes.size() > MAXIMUM) {
-            causes.remove(causes.keySet().iterator().next());
+    void remember(String deadLetter, Throwable cause) {
+        synchronized (causes) {
+            causes.put(deadLetter, cause);
+            if (causes.size() > MAXIMUM) {
+                causes.remove(causes.keySet().iterator().next());
+            }
         }
     }
 
-    private synchronized Throwable causeOf(StoredDeadLetter letter) {
-        Throwable cause = causes.get(letter.id());
+    private Throwable causeOf(StoredDeadLetter letter) {
+        Throwable cause;
+        synchronized (causes) {
+            cause = causes.get(letter.id());
+        }
         return cause != null ? cause : new StoredFailure(letter.error());
     }
 

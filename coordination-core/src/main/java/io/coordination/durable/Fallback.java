@@ -20,15 +20,15 @@ import java.util.concurrent.CompletableFuture;
 final class Fallback<T> implements MessageHandler<T>, Inbox {
 
     private final Subscriber<T> subscriber;
-    private final DurableTopics topics;
+    private final LocalTopics topics;
     private final CompletableFuture<Subscription> subscription = new CompletableFuture<>();
 
-    private Fallback(Subscriber<T> subscriber, DurableTopics topics) {
+    private Fallback(Subscriber<T> subscriber, LocalTopics topics) {
         this.subscriber = subscriber;
         this.topics = topics;
     }
 
-    static <T> void subscribe(Subscriber<T> subscriber, CrossInstanceSynchronizer broadcast, DurableTopics topics) {
+    static <T> void subscribe(Subscriber<T> subscriber, CrossInstanceSynchronizer broadcast, LocalTopics topics) {
         Fallback<T> fallback = new Fallback<>(subscriber, topics);
         SubscriberOptions options = subscriber.options();
         fallback.subscription.complete(broadcast.subscribe(new Subscriber<>(

@@ -27,16 +27,16 @@ final class Intake implements MessageHandler<Envelope> {
             .withAttempts(Integer.MAX_VALUE)
             .withBackoff(Duration.ofMillis(250), Duration.ofSeconds(5));
 
-    private final DurableTopics topics;
+    private final LocalTopics topics;
 
     /** Only for the subscriber's thread. */
     private final Set<ProcessId> writers = new HashSet<>();
 
-    private Intake(DurableTopics topics) {
+    private Intake(LocalTopics topics) {
         this.topics = topics;
     }
 
-    static Subscriber<Envelope> of(String topic, DurableTopics topics) {
+    static Subscriber<Envelope> of(String topic, LocalTopics topics) {
         String name = PREFIX + UUID.nameUUIDFromBytes(topic.getBytes(StandardCharsets.UTF_8));
         return Subscriber.of(topic, Envelope.class, new Intake(topics))
                 .withName(name)

@@ -37,7 +37,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
     private static final Duration FOR_DATABASE = Duration.ofSeconds(1);
 
     private final CrossInstanceSynchronizer broadcast;
-    private final DurableTopics topics;
+    private final LocalTopics topics;
     private final LoggedOutbox outbox;
     private final Backlogs backlogs;
 
@@ -47,7 +47,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
     private final AtomicBoolean isStarted = new AtomicBoolean();
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
-    LogSynchronizer(CrossInstanceSynchronizer broadcast, DurableTopics topics, LoggedOutbox outbox, Backlogs backlogs) {
+    LogSynchronizer(CrossInstanceSynchronizer broadcast, LocalTopics topics, LoggedOutbox outbox, Backlogs backlogs) {
         this.broadcast = broadcast;
         this.topics = topics;
         this.outbox = outbox;

@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 final class LoggedOutbox implements Outbox {
 
     private final Outbox outbox;
-    private final DurableTopics topics;
+    private final LocalTopics topics;
     private final TopicLog log;
 
     /** The message that the calling thread has just published. */
     private final ThreadLocal<Added> added = new ThreadLocal<>();
 
-    LoggedOutbox(Outbox outbox, DurableTopics topics) {
+    LoggedOutbox(Outbox outbox, LocalTopics topics) {
         this.outbox = outbox;
         this.topics = topics;
         this.log = topics.context.store().log();

@@ -82,10 +82,12 @@ final class SerialTask {
         completeIfStopped();
     }
 
-    private synchronized boolean takeRequest() {
-        isRunning = isRequested && !isStopped;
-        isRequested = false;
-        return isRunning;
+    private boolean takeRequest() {
+        synchronized (this) {
+            isRunning = isRequested && !isStopped;
+            isRequested = false;
+            return isRunning;
+        }
     }
 
     private void failed(Throwable failure) {
@@ -93,8 +95,10 @@ final class SerialTask {
         requestAfter(RETRY_AFTER);
     }
 
-    synchronized boolean isStopped() {
-        return isStopped;
+    boolean isStopped() {
+        synchronized (this) {
+            return isStopped;
+        }
     }
 
     /** Begins no more runs. Completes when the present one has ended. */

@@ -18,18 +18,19 @@ public final class StoreGrowth {
     /** Links between all pairs of instances would cost more than their locks. */
     private static final String NO_LINKS = "coordination.peers.enabled=false";
 
-    private static final String NO_FLUSH = "spring.datasource.hikari.connection-init-sql=set synchronous_commit = off";
-
     private StoreGrowth() {}
 
     /** The bytes are those of a row in PostgreSQL, with its index. */
     public static Cost rows(int count) throws Exception {
         try (Servers servers = new Servers();
                 Instances instances = new Instances()) {
-            Instance instance = instances.start(properties(servers, Store.POSTGRESQL, NO_LINKS, NO_FLUSH));
+            Instance instance = instances.start(properties(servers, Store.POSTGRESQL, NO_LINKS));
             Locker locker = Locker.leases(instance);
             locker.takeAndRelease("first");
             JdbcTemplate jdbc = instance.bean(JdbcTemplate.class);
+            // A flush would hide the cost of the table's size
+            jdbc.execute("alter system set fsync = off");
+            jdbc.execute("select pg_reload_conf()");
             int copies = jdbc.update(
                     "insert into coordination_lock select other.* from coordination_lock one, generate_series(1, ?) n, jsonb_populate_record(one, jsonb_build_object('id', left(repeat(md5(n::text), 2), length(one.id)))) other",
                     count);

@@ -1,0 +1,164 @@
+package io.coordination.durable;
+
+import io.coordination.channel.Channel;
+import io.coordination.runtime.Workers;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The durable topics on this instance: whether their tables exist, their registration, and the heartbeat. Safe for any thread. */
+final class LocalTopics {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.durable");
+
+    /** Between two heartbeats, and two looks for work of which no wake-up has told. */
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    private static final long ANNOUNCE_EVERY = Duration.ofHours(1).toNanos();
+
+    final DurableContext context;
+    final LogLinks links;
+    final Confirmations confirmations;
+    final Executor executor = Workers.onDemand("coordination-durable");
+    final Map<String, DurableTopic> byName = new TreeMap<>();
+
+    private final SerialTask looking;
+
+    /** Null until the database has answered. */
+    private volatile @Nullable Boolean hasTables;
+
+    private volatile long announceAt = Long.MIN_VALUE;
+
+    /** When the looks of this instance began to succeed. Only in {@link #look}. */
+    private long steadySince;
+
+    private long lookedAt;
+
+    LocalTopics(Set<String> topics, DurableContext context, @Nullable Channel channel) {
+        this.context = context;
+        this.links = new LogLinks(channel);
+        this.confirmations = new Confirmations(context, executor);
+        this.looking = new SerialTask("The heartbeat of durable topics", this::look, executor, context);
+        this.steadySince = context.time().nanos();
+        this.lookedAt = steadySince;
+        topics.forEach(topic -> byName.put(topic, new DurableTopic(topic, context, links, executor)));
+        if (mayHaveTables()) {
+            links.receive(topic -> Optional.ofNullable(byName.get(topic)).ifPresent(DurableTopic::wake));
+        }
+    }
+
+    boolean lacksTables() {
+        return Boolean.FALSE.equals(hasTables);
+    }
+
+    boolean isKnownToHaveTables() {
+        return Boolean.TRUE.equals(hasTables);
+    }
+
+    private boolean mayHaveTables() {
+        try {
+            return hasTables();
+        } catch (RuntimeException silent) {
+            log.debug("The database does not say yet whether it has the tables of durable topics", silent);
+            return true;
+        }
+    }
+
+    /** Throws while the database does not answer. */
+    boolean hasTables() {
+        Boolean known = hasTables;
+        if (known == null) {
+            known = context.hasTables().getAsBoolean();
+            hasTables = known;
+        }
+        return known;
+    }
+
+    boolean readsLog(String topic, String listener) {
+        return isKnownToHaveTables()
+                && all().anyMatch(each -> each.calls().name.equals(new ListenerName(topic, listener)));
+    }
+
+    Stream<LogListener> all() {
+        return byName.values().stream().flatMap(topic -> topic.listeners.stream());
+    }
+
+    void committed(String topic) {
+        Optional.ofNullable(byName.get(topic)).ifPresent(DurableTopic::committed);
+    }
+
+    void announce() {
+        long now = context.time().nanos();
+        if (now >= announceAt && hasTables()) {
+            context.store().log().announce(context.self());
+            announceAt = now + ANNOUNCE_EVERY;
+        }
+    }
+
+    /** Registers the listeners before it returns, unless the database does not answer. */
+    void start() {
+        try {
+            if (isKnownToHaveTables()) {
+                byName.values().forEach(DurableTopic::register);
+            }
+        } catch (RuntimeException silent) {
+            log.warn("The listeners of durable topics begin as soon as the database answers: {}", silent.toString());
+        }
+        looking.request();
+    }
+
+    private void look() {
+        if (!hasTables()) {
+            all().filter(SharedListener.class::isInstance)
+                    .forEach(listener -> log.error(
+                            "The listener \"{}\" gets no messages: the tables of durable topics are missing. Create them, and restart this instance.",
+                            listener.calls().name.name()));
+            return;
+        }
+        looking.requestAfter(PAUSE);
+        Map<String, TopicProgress> progress = new HashMap<>();
+        context.store()
+                .cursors()
+                .look(
+                        context.self().nodeId(),
+                        all().map(listener -> listener.calls().name).toList())
+                .forEach(each -> progress.put(each.topic(), each));
+        long patience = patience();
+        byName.values().forEach(topic -> topic.check(progress.get(topic.name), patience));
+        announce();
+    }
+
+    /** After an outage of the database all instances seem silent. So none is forgotten until it has had time to return. */
+    private long patience() {
+        long now = context.time().nanos();
+        steadySince = TimeUnit.NANOSECONDS.toMicros(now - lookedAt) > TopicProgress.SILENCE ? now : steadySince;
+        lookedAt = now;
+        return now - steadySince < context.patience().toNanos()
+                ? Long.MAX_VALUE
+                : TimeUnit.MICROSECONDS.convert(context.patience());
+    }
+
+    /** Completes when the others know that this instance has left, or the database has refused that. */
+    CompletableFuture<@Nullable Void> leave() {
+        confirmations.close();
+        return looking.stop().thenRunAsync(() -> byName.values().forEach(this::leave), executor);
+    }
+
+    private void leave(DurableTopic topic) {
+        try {
+            topic.leave();
+        } catch (RuntimeException silent) {
+            log.debug("The other instances forget this one when it has been silent for long enough", silent);
+        }
+    }
+}
