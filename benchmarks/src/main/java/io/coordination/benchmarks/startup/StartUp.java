@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 public final class StartUp {
 
     private static final String PEERS =
-            "lock4j|shedlock|spring-integration|jmh|tomcat|curator|zookeeper|redisson|redis|lettuce"
+            "lock4j|shedlock|modulith|db-scheduler|spring-integration|jmh|tomcat|curator|zookeeper|redisson|redis|lettuce"
                     + "|hazelcast|resilience4j|failsafe|netty|guava|spring-data|rxjava|kryo|cache-api"
                     + "|spring-boot-(jdbc|sql|transaction|persistence|data)";
 
