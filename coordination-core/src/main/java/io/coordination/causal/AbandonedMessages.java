@@ -97,12 +97,10 @@ final class AbandonedMessages {
             log.debug("The outbox is searched later for messages of instances that have ended", unavailable);
         } catch (RuntimeException failure) {
             // A stop ends a takeover, and leaves the rest in the outbox
-            log.atLevel(
-                            isClosed
-                                            || failure.getCause() instanceof NotConfirmedException
-                                            || failure.getCause() instanceof MessageRefusedException
-                                    ? Level.DEBUG
-                                    : Level.WARN)
+            boolean isStopping = isClosed
+                    || failure.getCause() instanceof NotConfirmedException
+                    || failure.getCause() instanceof MessageRefusedException;
+            log.atLevel(isStopping ? Level.DEBUG : Level.WARN)
                     .log(
                             "The outbox was not searched for messages of instances that have ended: {}",
                             failure.toString());

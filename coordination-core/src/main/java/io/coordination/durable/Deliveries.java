@@ -1,6 +1,7 @@
 package io.coordination.durable;
 
 import io.coordination.causal.Inbox;
+import java.time.Duration;
 import java.util.function.Function;
 
 /**
@@ -20,10 +21,11 @@ public interface Deliveries {
     /**
      * Handles a message and deletes its delivery, in one transaction.
      *
+     * @param timeout of the listener. A connection that is silent for much longer fails, as an interrupt does not end that wait
      * @return false if the delivery was gone. The transaction is rolled back then
      * @throws Exception if the transaction was not committed, or may not have been
      */
-    boolean handle(ListenerName listener, long position, Inbox.Handling handling) throws Exception;
+    boolean handle(ListenerName listener, long position, Duration timeout, Inbox.Handling handling) throws Exception;
 
     /** Deletes the deliveries up to a position, and the keys that have none left. */
     void clear(ListenerName listener, long upTo);

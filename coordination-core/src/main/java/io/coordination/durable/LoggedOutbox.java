@@ -5,7 +5,6 @@ import io.coordination.causal.MessageId;
 import io.coordination.causal.Outbox;
 import io.coordination.channel.Body;
 import io.coordination.durable.TopicLog.Added;
-import io.coordination.durable.TopicLog.Originals;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +56,7 @@ final class LoggedOutbox implements Outbox {
     @Override
     public List<Row> first(ProcessId owner, int most) {
         if (topics.hasTables()) {
-            log.adopt(owner, topics.links.hasInstanceWithoutLog() ? Originals.KEEP : Originals.REMOVE);
+            log.adopt(owner, topics.links.hasInstanceWithoutLog() ? Set.of() : topics.byName.keySet());
         }
         return outbox.first(owner, most);
     }

@@ -165,10 +165,11 @@ final class SharedListener<T> implements LogListener {
         long begin = context.time().nanos();
         AtomicBoolean wasCalled = new AtomicBoolean();
         try {
-            boolean isOurs = deliveries.handle(calls.name, entry.position(), () -> {
-                wasCalled.set(true);
-                calls.call(message);
-            });
+            boolean isOurs = deliveries.handle(
+                    calls.name, entry.position(), calls.subscriber.options().timeout(), () -> {
+                        wasCalled.set(true);
+                        calls.call(message);
+                    });
             if (!isOurs) {
                 context.observers().tell(observer -> observer.dropped(DropReason.DUPLICATE));
                 return Outcome.LOST;

@@ -7,6 +7,7 @@ import io.coordination.channel.Body;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Keeps the messages of durable topics in commit order. A message is written without a position, and gets one after its commit. So a
@@ -36,14 +37,12 @@ public interface TopicLog {
      */
     boolean accept(String topic, ProcessId sender, MessageId id, Body payload);
 
-    /** Adds the messages that an ended process has left in the outbox alone, unless the log has had them. */
-    void adopt(ProcessId owner, Originals originals);
-
-    /** Whether adopted messages stay in the outbox, from where they are broadcast. */
-    enum Originals {
-        KEEP,
-        REMOVE
-    }
+    /**
+     * Adds the messages that an ended process has left in the outbox alone, unless the log has had them.
+     *
+     * @param onlyLogged the topics whose messages leave the outbox. The others stay, and are broadcast from there
+     */
+    void adopt(ProcessId owner, Set<String> onlyLogged);
 
     /**
      * Gives the next positions to committed messages, in commit order.

@@ -2,10 +2,12 @@ package io.coordination.jdbc;
 
 import io.coordination.ProcessId;
 import io.coordination.causal.MessageId;
+import io.coordination.channel.Body;
 import io.coordination.durable.Cursor;
 import io.coordination.durable.Cursor.Kind;
 import io.coordination.durable.ListenerName;
 import io.coordination.durable.LogEntry;
+import io.coordination.durable.LogEntry.Redelivery;
 import io.coordination.jdbc.ConnectionPool.Purpose;
 import io.coordination.jdbc.Dialect.Commit;
 import java.sql.ResultSet;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 
 /**
@@ -173,6 +176,18 @@ final class DurableTables {
         });
     }
 
+    /** Adds a message without a position to the log. */
+    Sql append(Dialect dialect, String id, String topic, MessageId message, Body payload, @Nullable Redelivery to) {
+        return new Sql(
+                        "insert into " + log + " (" + LOG_COLUMNS + (to == null ? "" : ", listener, node")
+                                + ") values (?, ?, 0, ",
+                        id,
+                        topicId(topic))
+                .add(dialect.statementTime())
+                .add(", ?, ?, ?", message.sender().toString(), message.number(), JdbcOutbox.encode(payload))
+                .add(to == null ? new Sql(")") : new Sql(", ?, ?)", to.listener(), to.node()));
+    }
+
     /** Deletes rows by their ids. */
     static Sql delete(Dialect dialect, String table, List<String> ids) {
         return new Sql(dialect.deleteById(table) + " where ").add(dialect.in("id", ids));
@@ -195,7 +210,6 @@ final class DurableTables {
                 JdbcOutbox.decode(row.getString(4)),
                 listener == null
                         ? null
-                        : new LogEntry.Redelivery(
-                                row.getString(5).substring(REDELIVERY.length()), listener, row.getString(7)));
+                        : new Redelivery(row.getString(5).substring(REDELIVERY.length()), listener, row.getString(7)));
     }
 }

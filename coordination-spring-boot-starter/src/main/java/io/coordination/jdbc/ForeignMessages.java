@@ -4,10 +4,10 @@ import io.coordination.ProcessId;
 import io.coordination.causal.Envelope;
 import io.coordination.causal.MessageId;
 import io.coordination.channel.Body;
-import io.coordination.durable.TopicLog.Originals;
 import io.coordination.jdbc.Dialect.Commit;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -64,13 +64,8 @@ final class ForeignMessages {
                             DurableTables::text);
                     if (find(statements, topic, id.sender().toString()) < id.number()
                             && keys.stream().noneMatch(outbox.keys::isLogged)) {
-                        statements.execute(new Sql(
-                                        "insert into " + tables.log + " (" + DurableTables.LOG_COLUMNS
-                                                + ") values (?, ?, 0, ",
-                                        tables.id(topic, id.toString()),
-                                        tables.topicId(topic))
-                                .add(statements.dialect.statementTime())
-                                .add(", ?, ?, ?)", id.sender().toString(), id.number(), JdbcOutbox.encode(payload)));
+                        statements.execute(tables.append(
+                                statements.dialect, tables.id(topic, id.toString()), topic, id, payload, null));
                         put(statements, "SENDER", topic, id.sender().toString(), id.number());
                     }
                     return true;
@@ -80,7 +75,7 @@ final class ForeignMessages {
     /** The highest number of a sender's messages in the outbox; the sender is null for those without a number. */
     private record Left(String topic, @Nullable String sender, long highest) {}
 
-    void adopt(ProcessId owner, Originals originals) {
+    void adopt(ProcessId owner, Set<String> onlyLogged) {
         Sql find = new Sql("select topic, sender, max(message_number) from " + outbox.table.name() + " where ")
                 .add(unlogged(owner))
                 .add(" group by topic, sender order by topic, case when sender is null then 1 else 0 end, sender");
@@ -88,7 +83,7 @@ final class ForeignMessages {
                 statements.query(find, (row, index) -> new Left(row.getString(1), row.getString(2), row.getLong(3))));
         for (Left left : all) {
             Function<Statements, Boolean> adoption = statements -> {
-                adopt(statements, owner, left, originals);
+                adopt(statements, owner, left, onlyLogged);
                 return true;
             };
             // Messages without a number have no mark, and may be millions: the topic does not wait for them
@@ -98,7 +93,7 @@ final class ForeignMessages {
         }
     }
 
-    private void adopt(Statements statements, ProcessId owner, Left left, Originals originals) {
+    private void adopt(Statements statements, ProcessId owner, Left left, Set<String> onlyLogged) {
         String table = outbox.table.name();
         String sender = left.sender();
         long mark = sender == null ? -1 : find(statements, left.topic(), sender);
@@ -117,7 +112,7 @@ final class ForeignMessages {
                 .add(rows)
                 .add(" and coalesce(message_number, 0) > ?", mark));
         // The owner may still run, and have committed further messages meanwhile
-        statements.execute((originals == Originals.KEEP
+        statements.execute((!onlyLogged.contains(left.topic())
                         ? new Sql("update " + table + " set id = ").add(outbox.keys.asLogged())
                         : new Sql("delete from " + table))
                 .add(" where ")

@@ -5,6 +5,7 @@ import io.coordination.causal.MessageId;
 import io.coordination.durable.DeadLetterStore;
 import io.coordination.durable.DeadLetterStore.Filter;
 import io.coordination.durable.ListenerName;
+import io.coordination.durable.LogEntry;
 import io.coordination.durable.StoredDeadLetter;
 import io.coordination.jdbc.Dialect.Commit;
 import java.sql.ResultSet;
@@ -152,19 +153,13 @@ final class JdbcDeadLetters implements DeadLetterStore {
     }
 
     private void addToLog(Statements statements, StoredDeadLetter letter, String node) {
-        statements.execute(new Sql(
-                        "insert into " + tables.log + " (" + DurableTables.LOG_COLUMNS
-                                + ", listener, node) values (?, ?, 0, ",
-                        DurableTables.REDELIVERY + letter.id(),
-                        tables.topicId(letter.topic()))
-                .add(statements.dialect.statementTime())
-                .add(
-                        ", ?, ?, ?, ?, ?)",
-                        letter.message().sender().toString(),
-                        letter.message().number(),
-                        JdbcOutbox.encode(letter.payload()),
-                        letter.listener(),
-                        node));
+        statements.execute(tables.append(
+                statements.dialect,
+                DurableTables.REDELIVERY + letter.id(),
+                letter.topic(),
+                letter.message(),
+                letter.payload(),
+                new LogEntry.Redelivery(letter.id(), letter.listener(), node)));
     }
 
     @Override

@@ -5,17 +5,24 @@ import io.coordination.durable.Deliveries;
 import io.coordination.durable.KeyTransaction;
 import io.coordination.durable.ListenerName;
 import io.coordination.jdbc.Dialect.Commit;
+import java.sql.Connection;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The deliveries of listeners that run once for the application, in a table. */
 final class JdbcDeliveries implements Deliveries {
+
+    private static final Duration FOR_THE_COMMIT = Duration.ofSeconds(30);
 
     private final DurableTables tables;
     private final CallersTransaction transaction;
@@ -44,7 +51,12 @@ final class JdbcDeliveries implements Deliveries {
 
     /** The delivery is deleted last. So an instance that is paused in its listener keeps no other one waiting. */
     @Override
-    public boolean handle(ListenerName listener, long position, Inbox.Handling handling) throws Exception {
+    public boolean handle(ListenerName listener, long position, Duration timeout, Inbox.Handling call)
+            throws Exception {
+        Inbox.Handling handling = () -> {
+            limitSilence(timeout.plus(FOR_THE_COMMIT));
+            call.run();
+        };
         String listenerId = tables.id(listener, "");
         PlatformTransactionManager usual = manager.get();
         try {
@@ -88,6 +100,23 @@ final class JdbcDeliveries implements Deliveries {
             }
             return isOurs;
         }));
+    }
+
+    /** Gives the connection of the transaction a network timeout until that has ended, unless it has one. */
+    private void limitSilence(Duration timeout) {
+        Object unused = new JdbcTemplate(transaction.dataSource(), true).execute((Connection connection) -> {
+            int usual = NetworkTimeout.set(connection, (int) Math.min(Integer.MAX_VALUE, timeout.toMillis()));
+            if (usual != 0) {
+                return NetworkTimeout.set(connection, usual);
+            }
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCompletion(int status) {
+                    NetworkTimeout.restore(connection, usual);
+                }
+            });
+            return usual;
+        });
     }
 
     private void requireOwnTransaction(ListenerName listener) {

@@ -7,12 +7,12 @@ import io.coordination.channel.Body;
 import io.coordination.durable.LogEntry;
 import io.coordination.durable.TopicLog;
 import io.coordination.durable.TopicLog.Added;
-import io.coordination.durable.TopicLog.Originals;
 import io.coordination.jdbc.ConnectionPool.Purpose;
 import io.coordination.jdbc.Dialect.Commit;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -34,14 +34,10 @@ final class JdbcTopicLog implements TopicLog {
         boolean isInside = outbox.requireWritable(topic);
         long number = outbox.nextTime();
         Outbox.Row row = new Outbox.Row(outbox.keys.logged(number), owner, null, topic, payload);
+        MessageId id = new MessageId(owner, number);
         Function<Statements, Boolean> write = statements -> {
             statements.execute(outbox.insert(row, number));
-            statements.execute(new Sql(
-                            "insert into " + tables.log + " (" + DurableTables.LOG_COLUMNS + ") values (?, ?, 0, ",
-                            row.key(),
-                            tables.topicId(topic))
-                    .add(statements.dialect.statementTime())
-                    .add(", ?, ?, ?)", owner.toString(), number, JdbcOutbox.encode(payload)));
+            statements.execute(tables.append(statements.dialect, row.key(), topic, id, payload, null));
             return true;
         };
         boolean unused = outbox.explained(() -> isInside
@@ -58,7 +54,7 @@ final class JdbcTopicLog implements TopicLog {
         } else {
             committed.run();
         }
-        return new Added(row, new MessageId(owner, number));
+        return new Added(row, id);
     }
 
     @Override
@@ -72,8 +68,8 @@ final class JdbcTopicLog implements TopicLog {
     }
 
     @Override
-    public void adopt(ProcessId owner, Originals originals) {
-        foreign.adopt(owner, originals);
+    public void adopt(ProcessId owner, Set<String> onlyLogged) {
+        foreign.adopt(owner, onlyLogged);
     }
 
     /** It has the reserved connection, as every message waits for it. */

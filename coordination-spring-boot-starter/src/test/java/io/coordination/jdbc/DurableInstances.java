@@ -46,9 +46,11 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Instances of one application with the durable topic "sales", on a real database and without links. They end with each test. */
-final class DurableInstances implements AfterEachCallback {
+final class DurableInstances implements AfterEachCallback, AutoCloseable {
 
     static final String TOPIC = "sales";
 
@@ -65,6 +67,7 @@ final class DurableInstances implements AfterEachCallback {
     Duration patience = Duration.ofSeconds(30);
     Duration retention = Duration.ofDays(7);
 
+    private final PlatformTransactionManager transactions;
     private final SystemTimeSource time = new SystemTimeSource();
     private final SystemScheduler timer = new SystemScheduler(time);
     private final DistributedLockManager locks = DistributedLockManager.inThisJvm();
@@ -95,20 +98,26 @@ final class DurableInstances implements AfterEachCallback {
     }
 
     DurableInstances(RealDatabase database) {
-        data = database.dataSource();
+        this(database, database.dataSource(), new JdbcTransactionManager(database.dataSource()));
+    }
+
+    DurableInstances(RealDatabase database, DataSource data, PlatformTransactionManager transactions) {
+        this.data = data;
+        this.transactions = transactions;
         jdbc = new JdbcTemplate(data);
         if (PREPARED.add(database)) {
             Stream.of(OutboxTable.SCRIPT, JdbcDurableStore.SCRIPT)
-                    .forEach(script ->
-                            RealDatabase.run(data, script, sql -> sql.replace(OutboxTable.DEFAULT_NAME, table.name())));
-            jdbc.execute("create table logged_shipment (application varchar(40), name varchar(40))");
+                    .forEach(script -> RealDatabase.run(
+                            database.dataSource(), script, sql -> sql.replace(OutboxTable.DEFAULT_NAME, table.name())));
+            new JdbcTemplate(database.dataSource())
+                    .execute("create table logged_shipment (application varchar(40), name varchar(40))");
         }
     }
 
     Instance start(String node, Subscriber<?>... subscribers) {
         ProcessId self = new ProcessId(node, INCARNATION.incrementAndGet());
         JdbcOutbox outbox = new JdbcOutbox(data, table, cluster);
-        JdbcDurableStore tables = new JdbcDurableStore(outbox, cluster, () -> new JdbcTransactionManager(data));
+        JdbcDurableStore tables = new JdbcDurableStore(outbox, cluster, () -> transactions);
         PayloadCodec codec = new PlainPayloadCodec();
         DurableContext context = new DurableContext(
                 self,
@@ -184,7 +193,7 @@ final class DurableInstances implements AfterEachCallback {
 
     /** Publishes in one transaction. */
     void sell(Instance instance, List<String> orders) {
-        Place.transaction(data).executeWithoutResult(status -> orders.forEach(instance::publish));
+        new TransactionTemplate(transactions).executeWithoutResult(status -> orders.forEach(instance::publish));
     }
 
     /** Such as "k1 7": the key and the number. */
@@ -230,6 +239,11 @@ final class DurableInstances implements AfterEachCallback {
 
     @Override
     public void afterEach(ExtensionContext context) {
+        close();
+    }
+
+    @Override
+    public void close() {
         instances.forEach(Instance::close);
         locks.close();
         timer.close();

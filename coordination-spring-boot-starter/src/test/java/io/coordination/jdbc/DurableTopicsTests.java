@@ -28,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -219,8 +220,8 @@ class DurableTopicsTests {
         try (JdbcDurableStore tables =
                 new JdbcDurableStore(new JdbcOutbox(shop.data, shop.table, shop.cluster), shop.cluster, () -> null)) {
             TopicLog log = tables.store().log();
-            log.adopt(owner, TopicLog.Originals.KEEP);
-            log.adopt(owner, TopicLog.Originals.KEEP);
+            log.adopt(owner, Set.of());
+            log.adopt(owner, Set.of());
             // An instance of the last release takes it over, and broadcasts it
             assertThat(released.claim(released.first(owner, 9), taker, List.of(id)))
                     .hasSize(1);

@@ -15,6 +15,7 @@ import io.coordination.durable.ListenerBacklog;
 import io.coordination.durable.StoredDeadLetter;
 import io.coordination.jdbc.DurableInstances.Instance;
 import java.io.IOException;
+import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -206,6 +207,18 @@ class OncePerApplicationTests {
         shop.awaitEmptyTables();
         assertThat(shop.shipments()).containsExactlyInAnyOrderElementsOf(orders(2, 1));
         assertThat(handled).containsExactly("k0 0", "k0 0", "k0 1", "k0 1");
+    }
+
+    @Test
+    void theConnectionOfAListenerHasANetworkTimeoutBeyondThatOfTheListener() {
+        List<Integer> timeouts = new CopyOnWriteArrayList<>();
+        Instance instance = shop.start(
+                "a", once("shipping", message -> timeouts.add(shop.jdbc.execute(Connection::getNetworkTimeout))));
+
+        shop.sell(instance, orders(2, 1));
+
+        shop.awaitEmptyTables();
+        assertThat(timeouts).hasSize(2).containsOnly(Dialect.of(shop.jdbc) instanceof H2Dialect ? 0 : 60_000);
     }
 
     @Test

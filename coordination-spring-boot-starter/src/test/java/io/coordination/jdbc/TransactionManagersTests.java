@@ -124,6 +124,24 @@ class TransactionManagersTests {
     }
 
     @Test
+    void aListenerThatRunsOnceCommitsItsWritesWithTheRecordOfHandling() {
+        List<String> orders = DurableInstances.orders(6, 2);
+        try (DurableInstances shop = new DurableInstances(RealDatabase.H2, data, transaction.getTransactionManager())) {
+            shop.sell(
+                    shop.start("a", DurableInstances.once("shipping", message -> {
+                        shop.ship(message.payload());
+                        if (message.attempt() == 1) {
+                            throw new IllegalStateException("The carrier does not answer.");
+                        }
+                    })),
+                    orders);
+
+            shop.awaitEmptyTables();
+            assertThat(shop.shipments()).containsExactlyInAnyOrderElementsOf(orders);
+        }
+    }
+
+    @Test
     void afterThemTheGuardRefusesAndAStateIsCommittedAtOnce() {
         transaction.executeWithoutResult(status ->
                 TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
