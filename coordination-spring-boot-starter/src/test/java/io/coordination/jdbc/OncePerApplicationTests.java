@@ -218,7 +218,7 @@ class OncePerApplicationTests {
         shop.sell(instance, orders(2, 1));
 
         shop.awaitEmptyTables();
-        assertThat(timeouts).hasSize(2).containsOnly(Dialect.of(shop.jdbc) instanceof H2Dialect ? 0 : 60_000);
+        assertThat(timeouts).hasSize(2).containsOnly(60_000);
     }
 
     @Test
