@@ -72,6 +72,7 @@ class ConfigurationMetadataTests {
                         "coordination.locks.when-busy",
                         "coordination.messages.buffered-bytes",
                         "coordination.messages.patience",
+                        "coordination.messages.retention",
                         "coordination.messages.topics",
                         "coordination.messages.unhandled-bytes",
                         "coordination.messages.window",

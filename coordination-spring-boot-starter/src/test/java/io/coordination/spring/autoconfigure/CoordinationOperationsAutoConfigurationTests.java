@@ -16,6 +16,7 @@ import io.coordination.operation.OperationObserver;
 import io.coordination.operation.OperationRejectedException;
 import io.coordination.operation.OperationReport;
 import io.coordination.operation.OperationSurroundings;
+import io.coordination.operation.OperationSurroundings.Scope;
 import io.coordination.operation.OperationSurroundings.Surrounding;
 import io.coordination.operation.Priority;
 import io.coordination.operation.RollbackReport;
@@ -29,7 +30,6 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -76,15 +76,18 @@ class CoordinationOperationsAutoConfigurationTests {
 
     @Test
     void anApplicationThatUsesNoOperationsHasNoThreadOfThem() {
-        Set<Thread> before = Thread.getAllStackTraces().keySet();
-        context.run(started -> {
+        // Contexts that were closed before may still start threads. Those of this context inherit the group.
+        ThreadGroup group = new ThreadGroup("application");
+        Runnable application = () -> context.run(started -> {
             assertThat(started).hasSingleBean(AtomicOperationExecutor.class);
             assertThat(Thread.getAllStackTraces().keySet())
-                    .filteredOn(thread -> !before.contains(thread))
+                    .filteredOn(thread -> group.equals(thread.getThreadGroup()))
                     .extracting(Thread::getName)
-                    // Further ones may come of executors of other tests
-                    .noneMatch(name -> name.matches("coordination(-[a-z]+)*(-1)?"));
+                    .noneMatch(name -> name.startsWith("coordination"));
         });
+
+        CompletableFuture.runAsync(application, task -> new Thread(group, task).start())
+                .join();
     }
 
     @Test

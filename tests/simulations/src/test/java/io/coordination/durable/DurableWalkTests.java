@@ -61,7 +61,7 @@ class DurableWalkTests {
                                 .and(Dispatcher.class, "held -> held.beginBy", "held -> Alarm.NEVER")),
                 new Mutation(
                         "new messages ignore rows that were not read",
-                        overtook + "|" + withoutLease,
+                        taken,
                         Mutant.of(KeyAssignment.class, "found.earliest().size() <= poll.wanted();", "true;")),
                 new Mutation(
                         "a former owner gives a key back",
