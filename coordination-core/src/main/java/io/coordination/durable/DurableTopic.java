@@ -94,7 +94,7 @@ final class DurableTopic {
     }
 
     /**
-     * Does what the progress of the topic asks for.
+     * Registers the listeners if they are missing, wakes those with work, and deletes handled messages.
      *
      * @param progress null if the topic is not in the database
      * @param patience microseconds after which a silent instance is forgotten
@@ -122,7 +122,7 @@ final class DurableTopic {
     /** Returns the new start of the log; 0 if it has not moved. */
     private long tidy(TopicProgress seen, long patience) {
         boolean isUnclaimed = seen.listeners().isEmpty() && seen.head() > seen.start();
-        // Such an instance may have listeners, which must not get these messages again after its update
+        // An instance of release 0.2 may have listeners, which must not get these messages again after its update
         boolean isOnlyBroadcast = isUnclaimed && links.hasInstanceOfEarlierRelease();
         long expired = isOnlyBroadcast ? seen.head() : isUnclaimed ? lastExpired(seen) : 0;
         if (Retention.tidy(seen, patience, expired).equals(Changes.NONE)) {

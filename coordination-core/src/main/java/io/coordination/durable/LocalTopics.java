@@ -21,7 +21,7 @@ final class LocalTopics {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.durable");
 
-    /** Between two heartbeats, and two looks for work of which no wake-up has told. */
+    /** The interval of heartbeats. Each one also finds work whose wake-up was lost. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private static final long ANNOUNCE_EVERY = Duration.ofHours(1).toNanos();

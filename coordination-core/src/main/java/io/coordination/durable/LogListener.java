@@ -15,7 +15,7 @@ sealed interface LogListener permits InstanceListener, SharedListener {
     /** The log has new messages. */
     void wake();
 
-    /** Looks for work of which no wake-up has told. */
+    /** Finds work whose wake-up was lost. */
     void check(TopicProgress progress);
 
     SubscriberProgress progress();

@@ -19,6 +19,8 @@ final class Retention {
     /**
      * Registers the listeners of a node. The first listeners of a topic get the messages that were kept, and later ones only new
      * messages. A new instance begins with the first message that no instance has handled.
+     *
+     * @return two cursors for each listener, in their order: that of its name, then that of the node
      */
     static Changes register(TopicProgress progress, String node, List<Registration> listeners) {
         long ofNewListener = progress.listeners().isEmpty() ? progress.start() : progress.head();
