@@ -228,6 +228,7 @@ class ArchitectureTests {
             io.coordination.runtime.Callbacks
             io.coordination.runtime.EffectQueue
             io.coordination.runtime.InterruptibleThread
+            io.coordination.runtime.LogText
             io.coordination.runtime.Observers
             io.coordination.runtime.RunningBody
             io.coordination.runtime.SecureNonces
