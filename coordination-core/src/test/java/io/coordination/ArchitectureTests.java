@@ -84,7 +84,9 @@ class ArchitectureTests {
             io.coordination.channel.ChannelCounts
             io.coordination.channel.Contact
             io.coordination.channel.Destination
+            io.coordination.channel.Encryption
             io.coordination.channel.Frame
+            io.coordination.channel.FrameBytes
             io.coordination.channel.Greeting
             io.coordination.channel.Lane
             io.coordination.channel.LinkException
@@ -106,6 +108,7 @@ class ArchitectureTests {
             io.coordination.deadlock.DeadlockDetector
             io.coordination.discovery.DirectTransport
             io.coordination.discovery.Discovery
+            io.coordination.discovery.LinkSecurity
             io.coordination.discovery.Mailbox
             io.coordination.discovery.Registry
             io.coordination.durable.Cursor
@@ -258,13 +261,17 @@ class ArchitectureTests {
             io.coordination.time.Moment
             io.coordination.time.Scheduler
             io.coordination.time.TimeSource
+            io.coordination.tls.ProcessKey
+            io.coordination.tls.TlsPeer
+            io.coordination.tls.TlsSession
             """;
 
     @ArchTest
     static final ArchRule needsOnlyTheJdkSlf4jAndJspecify = classes()
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage("java..", "javax.crypto..", "org.slf4j..", "org.jspecify..", "io.coordination..")
+            .resideInAnyPackage(
+                    "java..", "javax.crypto..", "javax.net.ssl..", "org.slf4j..", "org.jspecify..", "io.coordination..")
             .allowEmptyShould(true);
 
     /** Protocols get time, threads and chance from outside, so that a simulator can run them. */

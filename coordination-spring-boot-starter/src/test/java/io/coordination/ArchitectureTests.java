@@ -169,6 +169,7 @@ class ArchitectureTests {
             io.coordination.spring.surroundings.PropagatedContext
             io.coordination.spring.websocket.SpanningBroker
             io.coordination.spring.websocket.SpanningUserRegistry
+            io.coordination.stomp.BundleEngines
             io.coordination.stomp.DirectLinks
             io.coordination.stomp.StompTransport
             """;

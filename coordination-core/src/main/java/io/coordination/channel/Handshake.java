@@ -30,6 +30,11 @@ final class Handshake {
     private @Nullable Greeting theirs;
     private @Nullable ProcessId other;
     private @Nullable Secret secret;
+
+    /** Null between listed nodes. */
+    private @Nullable Contact contact;
+
+    private boolean isCertified;
     int version;
     int rank;
     private Moment greeted = new Moment(0, 0);
@@ -42,7 +47,8 @@ final class Handshake {
 
     /** Refuses a pipe without certificates if there is no secret either. */
     void requireProvable(boolean certified) throws LinkRefusedException {
-        if (secret == null && own.secrets() == null && !certified) {
+        isCertified = certified;
+        if (secret == null && own.contacts() == null && !certified) {
             throw new LinkRefusedException(
                     Cause.SECRET,
                     "it showed no certificate, and there is no secret. Set coordination.peers.secret,"
@@ -50,7 +56,11 @@ final class Handshake {
         }
     }
 
-    Frame.Hello hello(Moment now) {
+    Frame.Hello hello(Moment now) throws LinkRefusedException {
+        Route route = own.route();
+        if (route != null) {
+            find(Objects.requireNonNull(route.process));
+        }
         greeted = now;
         dialer = greeting(now);
         return new Frame.Hello(dialer);
@@ -59,12 +69,7 @@ final class Handshake {
     Frame.Proof answer(Frame.Welcome welcome, String expected, Moment now) throws LinkRefusedException {
         acceptor = welcome.greeting();
         Route route = own.route();
-        if (route != null) {
-            rank = route.rank;
-            findSecret(Objects.requireNonNull(route.process));
-        } else {
-            rank = Route.direction(node, expected);
-        }
+        rank = route != null ? route.rank : Route.direction(node, expected);
         require(welcome.proof(), Role.ACCEPTOR);
         learn(acceptor);
         if (!process().nodeId().equals(expected)) {
@@ -73,21 +78,22 @@ final class Handshake {
                     "it is " + process().nodeId() + " and not " + expected
                             + ". Give each node its own address in coordination.peers.members.");
         }
+        requireContact(acceptor);
         requireClock(acceptor, greeted, now);
         return new Frame.Proof(proof(Role.DIALER));
     }
 
     Frame.Welcome answer(Frame.Hello hello, Moment now) throws LinkRefusedException {
         dialer = hello.greeting();
-        acceptor = greeting(now);
         // Refused before the proof: nothing of this is secret, and the reason helps to correct the configuration
         learn(dialer);
         requireClock(dialer, null, now);
-        if (own.secrets() != null) {
+        if (own.contacts() != null) {
             acceptDiscovered(dialer);
         } else {
             rank = Route.direction(process().nodeId(), node);
         }
+        acceptor = greeting(now);
         return new Frame.Welcome(acceptor, proof(Role.ACCEPTOR));
     }
 
@@ -103,23 +109,57 @@ final class Handshake {
                             reason + " If this goes on, give each instance its own coordination.peers.advertise.");
         }
         rank = hello.required(Greeting.RANK, Integer::valueOf);
-        findSecret(process());
+        find(process());
+        requireContact(hello);
     }
 
-    private void findSecret(ProcessId with) throws LinkRefusedException {
-        secret = Objects.requireNonNull(own.secrets()).apply(with);
-        if (secret == null) {
-            throw LinkRefusedException.forNow(own.self() + " has not found " + with + " in its store.");
+    private void find(ProcessId process) throws LinkRefusedException {
+        Contact found = Objects.requireNonNull(own.contacts()).apply(process);
+        if (found == null) {
+            throw LinkRefusedException.forNow(own.self() + " has not found " + process + " in its store.");
+        } else if (found.encryption() instanceof Encryption.Impossible impossible) {
+            throw new LinkRefusedException(Cause.SECRET, impossible.reason());
+        } else if (found.encryption() instanceof Encryption.Legacy legacy
+                && legacy.needsCertificates()
+                && !isCertified) {
+            throw new LinkRefusedException(
+                    Cause.SECRET,
+                    "release 0.2 shows its certificate only on direct links with coordination.peers.ssl.bundle."
+                            + " Set coordination.peers.ssl.legacy-cipher=true during the update.");
+        }
+        contact = found;
+        secret = found.secret();
+    }
+
+    /** Refuses a greeting that contradicts the registration of the other end. */
+    private void requireContact(Greeting theirs) throws LinkRefusedException {
+        if (contact != null && !contact.process().equals(process())) {
+            throw new LinkRefusedException(
+                    Cause.IDENTITY, "it is " + process() + " and not " + contact.process() + ".");
+        } else if (isLegacy() && theirs.fields().containsKey(Greeting.TLS)) {
+            throw new LinkRefusedException(
+                    Cause.SECRET,
+                    "it knows TLS, but its registration has no key for TLS. Find out who has changed it in the store.");
         }
     }
 
-    /** The cipher for the messages of one end; null between listed nodes. */
-    @Nullable
-    MessageCipher cipher(Role sender) {
-        return own.secrets() == null || secret == null
-                ? null
-                : new MessageCipher(
-                        secret.key(sender, Objects.requireNonNull(dialer), Objects.requireNonNull(acceptor)));
+    private boolean isLegacy() {
+        return contact != null && contact.encryption() instanceof Encryption.Legacy;
+    }
+
+    /** The cipher from the hello on. */
+    LinkCipher cipherAfterHello(Role role) throws LinkRefusedException {
+        return contact != null && contact.encryption() instanceof Encryption.Tls tls
+                ? new TlsCipher(tls.peer(), role, isCertified)
+                : LinkCipher.NONE;
+    }
+
+    /** The cipher from the acceptance on. */
+    LinkCipher cipherAfterAcceptance(Role role, LinkCipher before) {
+        return contact == null || contact.encryption() instanceof Encryption.Tls
+                ? before
+                : new LegacyCipher(
+                        contact.secret(), role, Objects.requireNonNull(dialer), Objects.requireNonNull(acceptor));
     }
 
     void check(Frame.Proof proof) throws LinkRefusedException {
@@ -131,7 +171,7 @@ final class Handshake {
     }
 
     boolean isWithDiscovered() {
-        return own.secrets() != null;
+        return own.contacts() != null;
     }
 
     boolean isSameGroup() {
@@ -165,6 +205,11 @@ final class Handshake {
                             .limit(MAXIMUM_RECEIVERS)
                             .collect(Collectors.joining(",")));
         }
+        if (isLegacy()) {
+            // Release 0.2 ignores this. The proofs cover it, so two newer copies notice if they are made to use the
+            // legacy cipher.
+            fields.put(Greeting.TLS, "1.3");
+        }
         Route route = own.route();
         if (route != null) {
             fields.put(Greeting.TO, String.valueOf(route.process));
@@ -180,7 +225,7 @@ final class Handshake {
             throw new LinkRefusedException(
                     Cause.CLUSTER,
                     "it is of cluster \"" + cluster + "\", and " + node + " of \"" + own.cluster()
-                            + (own.secrets() != null
+                            + (own.contacts() != null
                                     ? "\". The address belongs to another application now. If this goes on, check coordination.peers.advertise."
                                     : "\". Give all instances the same coordination.peers.cluster, or this one other members."));
         }

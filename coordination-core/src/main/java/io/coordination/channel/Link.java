@@ -1,6 +1,7 @@
 package io.coordination.channel;
 
 import io.coordination.ProcessId;
+import io.coordination.runtime.LogText;
 import io.coordination.time.Moment;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,11 +60,14 @@ final class Link {
     private LinkState state = LinkState.OPENING;
     private long deadline;
     private long nextPing;
-    private long lastHeard;
+
+    /** When the last frame came that the cipher has let through. */
+    long lastHeard;
+
+    private long lastCounted;
     private double framesLeft = LinkLimits.FRAMES_PER_SECOND;
     private int strikes;
-    private @Nullable MessageCipher sending;
-    private @Nullable MessageCipher receiving;
+    private LinkCipher cipher = LinkCipher.NONE;
     private @Nullable Duration roundTrip;
     private @Nullable Duration clockDifference;
 
@@ -74,6 +78,7 @@ final class Link {
         this.maxClockDifference = own.maxClockDifference();
         this.handshake = new Handshake(own);
         this.lastHeard = now.nanos();
+        this.lastCounted = now.nanos();
         this.deadline = now.nanos() + LinkLimits.HANDSHAKE.toNanos();
     }
 
@@ -86,6 +91,7 @@ final class Link {
             handshake.requireProvable(certified);
             if (!dialed.isEmpty()) {
                 out.say(handshake.hello(now));
+                cipher = handshake.cipherAfterHello(Role.DIALER);
             }
         } catch (LinkRefusedException e) {
             refuse(e);
@@ -99,8 +105,11 @@ final class Link {
         }
         try {
             countFrame(now);
-            for (Frame frame : frames) {
-                hear(frame, now);
+            for (Frame encrypted : frames) {
+                for (Frame frame : cipher.decrypt(encrypted)) {
+                    lastHeard = now.nanos();
+                    hear(frame, now);
+                }
             }
             passOn();
         } catch (LinkRefusedException e) {
@@ -110,22 +119,22 @@ final class Link {
 
     /** A token bucket (ITU-T I.371): so many frames in a second, and as many at once after a quiet second. */
     private void countFrame(Moment now) throws LinkRefusedException {
-        double seconds = Math.max(0, now.nanos() - lastHeard) / NANOS_PER_SECOND;
+        double seconds = Math.max(0, now.nanos() - lastCounted) / NANOS_PER_SECOND;
         framesLeft = Math.min(LinkLimits.FRAMES_PER_SECOND, framesLeft + seconds * LinkLimits.FRAMES_PER_SECOND) - 1;
         if (framesLeft < 0) {
             throw new LinkRefusedException(
                     Cause.TOO_MANY, "it said more than " + LinkLimits.FRAMES_PER_SECOND + " frames in a second.");
         }
-        lastHeard = now.nanos();
+        lastCounted = now.nanos();
     }
 
     void malformed(Cause cause, String reason) {
-        refuse(new LinkRefusedException(cause, reason));
+        refuse(new LinkRefusedException(cause, LinkRefusedException.unauthenticated(reason)));
     }
 
     void closed(String reason) {
         if (state != LinkState.CLOSED) {
-            end(null, reason, false);
+            end(null, LinkRefusedException.unauthenticated(reason), false);
         }
     }
 
@@ -159,9 +168,7 @@ final class Link {
 
     /** Says whether the message was taken. */
     boolean offer(Lane lane, Destination destination, Body body) {
-        return state == LinkState.UP
-                && (sending == null || body.length() <= Body.LONGEST - MessageCipher.TAG_BYTES)
-                && out.offer(lane, destination, body);
+        return state == LinkState.UP && body.length() <= cipher.longestBody() && out.offer(lane, destination, body);
     }
 
     void goodbye(String reason) {
@@ -174,10 +181,14 @@ final class Link {
     }
 
     List<Frame> next() {
-        List<Frame> frames = out.next();
-        return sending == null || frames.isEmpty()
-                ? frames
-                : frames.stream().map(sending::encrypt).toList();
+        try {
+            return cipher.encrypt(out.next());
+        } catch (LinkRefusedException e) {
+            if (state != LinkState.CLOSED) {
+                end(e.kind, e.reason, false);
+            }
+            return List.of();
+        }
     }
 
     boolean isClosed() {
@@ -207,7 +218,7 @@ final class Link {
                     "it said " + frame.getClass().getSimpleName() + " where a link is " + state.name() + ".");
         }
         if (frame instanceof Frame.Message message) {
-            messages.add(receiving == null ? message : receiving.decrypt(message));
+            messages.add(message);
             if (message.lane() == Lane.DATA) {
                 out.acknowledge(message);
             }
@@ -221,6 +232,7 @@ final class Link {
             }
         } else if (frame instanceof Frame.Hello hello) {
             out.say(handshake.answer(hello, now));
+            cipher = handshake.cipherAfterHello(Role.ACCEPTOR);
             state = LinkState.WELCOMED;
         } else if (frame instanceof Frame.Welcome welcome) {
             out.say(handshake.answer(welcome, dialed, now));
@@ -239,8 +251,7 @@ final class Link {
     }
 
     private void up(Moment now) {
-        sending = handshake.cipher(dialed.isEmpty() ? Role.ACCEPTOR : Role.DIALER);
-        receiving = handshake.cipher(dialed.isEmpty() ? Role.DIALER : Role.ACCEPTOR);
+        cipher = handshake.cipherAfterAcceptance(dialed.isEmpty() ? Role.ACCEPTOR : Role.DIALER, cipher);
         state = LinkState.UP;
         nextPing = now.nanos();
         listener.up();
@@ -275,7 +286,7 @@ final class Link {
         out.clear();
         state = LinkState.CLOSED;
         passOn();
-        listener.ended(cause, reason, said);
+        listener.ended(cause, LogText.of(reason), said);
     }
 
     private void passOn() {

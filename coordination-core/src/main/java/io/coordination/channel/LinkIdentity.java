@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param secret null if certificates prove who may link
  * @param versions of the protocol, the highest last
  * @param nonces random texts, never the same twice
- * @param secrets of discovered processes, which replace {@code secret}; null if nodes are listed
+ * @param contacts finds discovered processes, whose secrets replace {@code secret}; null if nodes are listed
  * @param route on which this end dials; null if the other end dials
  * @param receivers the destinations for which this end has a receiver
  */
@@ -26,16 +26,16 @@ record LinkIdentity(
         List<Integer> versions,
         Duration maxClockDifference,
         Supplier<String> nonces,
-        @Nullable Function<ProcessId, @Nullable Secret> secrets,
+        @Nullable Function<ProcessId, @Nullable Contact> contacts,
         @Nullable Route route,
         List<Destination> receivers) {
 
     LinkIdentity withReceivers(List<Destination> value) {
         return new LinkIdentity(
-                self, cluster, group, secret, versions, maxClockDifference, nonces, secrets, route, value);
+                self, cluster, group, secret, versions, maxClockDifference, nonces, contacts, route, value);
     }
 
-    LinkIdentity towardsDiscovered(Function<ProcessId, @Nullable Secret> known, @Nullable Route dialed) {
+    LinkIdentity towardsDiscovered(Function<ProcessId, @Nullable Contact> known, @Nullable Route dialed) {
         return new LinkIdentity(
                 self, cluster, group, null, versions, maxClockDifference, nonces, known, dialed, receivers);
     }

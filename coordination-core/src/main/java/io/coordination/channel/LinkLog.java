@@ -1,5 +1,6 @@
 package io.coordination.channel;
 
+import io.coordination.runtime.LogText;
 import io.coordination.time.Moment;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -18,17 +19,17 @@ final class LinkLog {
 
     /** @param other its node id or address */
     void refused(Cause cause, String other, String reason, Moment now) {
+        String refusal = LogText.of(other + ": " + reason);
         Long last = lastWarned.get(cause);
         if (last == null || now.nanos() - last >= QUIET) {
             lastWarned.put(cause, now.nanos());
             log.warn(
-                    "Refused {}: {} (More refused for {} is counted, and logged at DEBUG for {} minutes.)",
-                    other,
-                    reason,
+                    "Refused {} (More refused for {} is counted, and logged at DEBUG for {} minutes.)",
+                    refusal,
                     cause,
                     Duration.ofNanos(QUIET).toMinutes());
         } else {
-            log.debug("Refused {}: {}", other, reason);
+            log.debug("Refused {}", refusal);
         }
     }
 

@@ -29,6 +29,17 @@ final class LinkRefusedException extends Exception {
         return new LinkRefusedException(null, FOR_NOW + reason);
     }
 
+    static LinkRefusedException changedOnItsWay() {
+        return new LinkRefusedException(
+                Cause.SECRET,
+                "a frame was changed or added on its way. Check the network between the instances, and who can use the store.");
+    }
+
+    /** For a reason that anyone could have sent. It must not pass for the farewell of a process. */
+    static String unauthenticated(String reason) {
+        return isShutdown(reason) ? FOR_NOW + "the other end has closed the connection." : reason;
+    }
+
     /** The reason with which a process ends its links when it stops normally. */
     static String shutdownOf(ProcessId process) {
         return process + SHUTDOWN;

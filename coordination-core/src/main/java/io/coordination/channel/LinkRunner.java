@@ -65,8 +65,8 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
     @Override
     public void received(List<Frame> frames) {
         step(now -> {
-            lastHeard = now.nanos();
             link.received(frames, now);
+            lastHeard = link.lastHeard;
         });
     }
 
@@ -187,6 +187,8 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
             if (batch.isEmpty()) {
                 // "writing" stays true: nothing is written any more
                 to.close();
+                // The link may have ended just now, because its cipher has failed
+                effects.run();
                 return;
             }
             to.write(batch, this::written);

@@ -72,10 +72,10 @@ final class Membership {
 
     /** Null if the process was not discovered. */
     @Nullable
-    Secret secretOf(ProcessId process) {
+    Contact contactOf(ProcessId process) {
         Peer peer = peers.get(process.nodeId());
         Contact contact = peer == null ? null : peer.contact;
-        return contact != null && contact.process().equals(process) ? contact.secret() : null;
+        return contact != null && contact.process().equals(process) ? contact : null;
     }
 
     /**

@@ -73,6 +73,9 @@ final class Peer {
             return;
         }
         contact = found;
+        if (found.encryption() instanceof Encryption.Impossible impossible) {
+            problem = impossible.reason();
+        }
         routes.clear();
         for (URI address : found.addresses()) {
             int rank = (Contact.STORE.equals(address.getScheme()) ? Route.THROUGH_STORE : 0)

@@ -106,12 +106,12 @@ public final class PeerChannel implements Channel, AutoCloseable {
         return !expectsOthers && links.isEmpty() && !hasLostListedNode;
     }
 
-    private @Nullable Secret secretOf(ProcessId process) {
-        Secret secret = locked(() -> membership.secretOf(process));
-        if (secret == null && onUnknown != null) {
+    private @Nullable Contact contactOf(ProcessId process) {
+        Contact contact = locked(() -> membership.contactOf(process));
+        if (contact == null && onUnknown != null) {
             effects.add(onUnknown);
         }
-        return secret;
+        return contact;
     }
 
     @Override
@@ -202,7 +202,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
         LinkRunner link = new LinkRunner(
                 route == null ? "" : route.node,
                 opened -> new LinkEvents(opened, route),
-                (discovers() ? own.towardsDiscovered(this::secretOf, route) : own)
+                (discovers() ? own.towardsDiscovered(this::contactOf, route) : own)
                         .withReceivers(List.copyOf(receivers.keySet())),
                 time);
         links.add(link);

@@ -47,8 +47,8 @@ public final class PeerChannelBuilder {
     }
 
     /**
-     * Links with the processes that are given to {@link PeerChannel#discovered}, instead of listed ones. Messages are encrypted, and
-     * have to be 16 bytes shorter than {@link Body#LONGEST}.
+     * Links with the processes that are given to {@link PeerChannel#discovered}, instead of listed ones. Messages are encrypted. Without
+     * TLS they have to be 16 bytes shorter than {@link Body#LONGEST}.
      *
      * @param onUnknown runs when another process dials; must not block
      */

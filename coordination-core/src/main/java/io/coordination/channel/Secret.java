@@ -42,12 +42,8 @@ public final class Secret {
         return Base64.getEncoder().encodeToString(code("coordination link", whose, dialer, acceptor));
     }
 
-    /** The key with which one end of one link encrypts. */
-    byte[] key(Role whose, Greeting dialer, Greeting acceptor) {
-        return code("coordination key", whose, dialer, acceptor);
-    }
-
-    private byte[] code(String purpose, Role whose, Greeting dialer, Greeting acceptor) {
+    /** Codes for different purposes are independent of each other. */
+    byte[] code(String purpose, Role whose, Greeting dialer, Greeting acceptor) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(key);

@@ -21,17 +21,19 @@ public class WireReader {
 
     /** Reads a message from its beginning. */
     protected WireReader(Body body) {
-        this.bytes = body.array;
-        this.begin = body.offset;
-        this.end = begin + body.length();
-        this.next = begin;
+        this(body.array, body.offset, body.length());
     }
 
     /** Reads this array, which is not copied. */
     protected WireReader(byte[] bytes) {
+        this(bytes, 0, bytes.length);
+    }
+
+    WireReader(byte[] bytes, int offset, int length) {
         this.bytes = bytes;
-        this.begin = 0;
-        this.end = bytes.length;
+        this.begin = offset;
+        this.end = offset + length;
+        this.next = offset;
     }
 
     /** {@return what these bytes are, for errors} */

@@ -126,6 +126,13 @@ public class WireWriter {
         return written;
     }
 
+    /** As {@link #drain}, but of any length, and the caller may change the bytes. */
+    final ByteBuffer drainBuffer() {
+        ByteBuffer written = ByteBuffer.wrap(bytes, 0, length);
+        length = 0;
+        return written;
+    }
+
     /** {@return an array of its own} */
     public final byte[] toBytes() {
         return Arrays.copyOf(bytes, length);

@@ -1,6 +1,13 @@
 package io.coordination.discovery;
 
+import io.coordination.ProcessId;
 import io.coordination.channel.Contact;
+import io.coordination.channel.Encryption;
+import io.coordination.channel.LinkException;
+import io.coordination.channel.Secret;
+import io.coordination.runtime.LogText;
+import io.coordination.runtime.SecureNonces;
+import io.coordination.tls.ProcessKey;
 import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
@@ -8,56 +15,102 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes the details that this process registers, and reads those of others: version, public key, mailbox and addresses. */
+/** Holds the keys of this process, and decides from the registration of another one where to dial it and how to encrypt the link. */
 final class Contacts {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
-    private static final String VERSION = "1";
-    private static final int FIRST_ADDRESS = 3;
+
+    private record Registration(ProcessId process, String details) {}
 
     final String ownDetails;
-    private final LinkKeys keys = new LinkKeys();
+    private final ProcessKey key;
+    private final Optional<LegacyKeys> legacyKeys;
     private final DirectTransport direct;
+    private final LinkSecurity security;
 
-    /** By their details, as agreeing on a secret takes time. */
-    private final Map<String, Optional<Contact>> known = new HashMap<>();
+    /** Kept, as making a contact takes time. */
+    private final Map<Registration, Contact> known = new HashMap<>();
 
-    Contacts(String mailbox, DirectTransport direct) {
+    /** @throws LinkException if this runtime cannot make a key */
+    Contacts(String mailbox, DirectTransport direct, LinkSecurity security) {
         this.direct = direct;
-        this.ownDetails = Stream.concat(
-                        Stream.of(VERSION, keys.publicKey(), mailbox),
-                        direct.addresses().stream().map(URI::toASCIIString))
-                .collect(Collectors.joining(" "));
+        this.security = security;
+        try {
+            key = new ProcessKey();
+        } catch (GeneralSecurityException e) {
+            throw new LinkException(
+                    "This Java runtime has no elliptic curve P-256, which links need. Add the module jdk.crypto.ec.",
+                    e);
+        }
+        legacyKeys = security.objectionToLegacy() == null ? LegacyKeys.generate() : Optional.empty();
+        String legacyKey = legacyKeys.map(LegacyKeys::publicKey).orElse(Details.NO_KEY);
+        ownDetails = new Details(legacyKey, key.fingerprint(), mailbox, direct.addresses()).text();
     }
 
     List<Contact> of(Collection<Registry.Entry> entries) {
-        known.keySet().retainAll(entries.stream().map(Registry.Entry::details).collect(Collectors.toSet()));
-        return entries.stream()
-                .flatMap(entry -> known.computeIfAbsent(entry.details(), details -> read(entry)).stream())
+        List<Registration> registrations = entries.stream()
+                .map(entry -> new Registration(entry.process(), entry.details()))
+                .toList();
+        known.keySet().retainAll(registrations);
+        return registrations.stream()
+                .map(registration -> known.computeIfAbsent(registration, this::read))
                 .toList();
     }
 
-    private Optional<Contact> read(Registry.Entry entry) {
+    private Contact read(Registration registration) {
+        ProcessId process = registration.process();
         try {
-            List<String> words = List.of(entry.details().split(" "));
-            if (words.size() < FIRST_ADDRESS || !words.get(0).equals(VERSION)) {
-                throw new IllegalArgumentException("It is not of version " + VERSION + ".");
-            }
-            List<URI> addresses = new ArrayList<>(direct.toDial(
-                    words.stream().skip(FIRST_ADDRESS).map(URI::create).toList()));
-            addresses.add(URI.create(Contact.STORE + ":" + words.get(2)));
-            return Optional.of(new Contact(entry.process(), addresses, keys.secretWith(words.get(1))));
-        } catch (GeneralSecurityException | IllegalArgumentException unreadable) {
-            log.warn(
-                    "There is no link with {}, as its registration cannot be read. Update one release after another. {}",
-                    entry.process(),
-                    unreadable.toString());
-            return Optional.empty();
+            Details details = Details.parse(registration.details());
+            String fingerprint = details.fingerprint();
+            return fingerprint != null ? withTls(process, details, fingerprint) : ofRelease02(process, details);
+        } catch (GeneralSecurityException | RuntimeException unusable) {
+            return without(
+                    process,
+                    "the registration of " + process + " cannot be used. Update one release after another. "
+                            + unusable);
         }
+    }
+
+    private Contact withTls(ProcessId process, Details details, String fingerprint) throws GeneralSecurityException {
+        // With both keys in it, a process in the middle cannot pass on the proofs of the operator's secret
+        String keys = Stream.of(key.fingerprint(), fingerprint).sorted().collect(Collectors.joining(" "));
+        Secret secret = Secret.of(keys + " " + Objects.requireNonNullElse(security.secret(), ""));
+        Encryption tls = new Encryption.Tls(key.towards(fingerprint, security.certificates()));
+        return new Contact(process, addresses(details), secret, tls);
+    }
+
+    private Contact ofRelease02(ProcessId process, Details details) throws GeneralSecurityException {
+        if (legacyKeys.isEmpty()) {
+            return without(
+                    process,
+                    process + " runs release 0.2, which has no TLS. "
+                            + Objects.requireNonNullElse(
+                                    security.objectionToLegacy(),
+                                    "Its cipher needs X25519, which this Java runtime lacks. Update it."));
+        }
+        return new Contact(
+                process,
+                addresses(details),
+                legacyKeys.get().secretWith(details.legacyKey()),
+                new Encryption.Legacy(security.legacyNeedsCertificates()));
+    }
+
+    private List<URI> addresses(Details details) {
+        List<URI> addresses = new ArrayList<>(direct.toDial(details.addresses()));
+        addresses.add(details.addressInStore());
+        return addresses;
+    }
+
+    /** The process is a member without link, so that health and the page show it. Its secret is random. */
+    private static Contact without(ProcessId process, String problem) {
+        String reason = LogText.of(problem);
+        log.warn("There can be no link: {}", reason);
+        return new Contact(process, List.of(), Secret.of(new SecureNonces().get()), new Encryption.Impossible(reason));
     }
 }

@@ -1,10 +1,13 @@
 package io.coordination.discovery;
 
 import io.coordination.ProcessId;
+import io.coordination.channel.Cause;
 import io.coordination.channel.Channel;
+import io.coordination.channel.LinkException;
 import io.coordination.channel.MemberState;
 import io.coordination.channel.PeerChannel;
 import io.coordination.channel.PeerChannelBuilder;
+import io.coordination.runtime.LogText;
 import io.coordination.runtime.Stepper;
 import io.coordination.time.Alarm;
 import io.coordination.time.Scheduler;
@@ -35,10 +38,14 @@ public final class Discovery {
     /** The store arbitrates by its own clock, so the clocks of processes do not matter. */
     private static final Duration ANY_DIFFERENCE = Duration.ofDays(100 * 365);
 
+    private static final String WITHOUT_LINKS =
+            "This instance shares locks, but has no links, and its messages reach no other: ";
+
     private final ProcessId self;
     private final Registry registry;
     private final String id;
     private final DirectTransport direct;
+    private final LinkSecurity security;
     private final StoreTransport transport;
     private final Executor workers;
     private final PeerChannel channel;
@@ -57,7 +64,7 @@ public final class Discovery {
     private long writeAt = Alarm.NEVER;
     private long mayReadAt;
 
-    /** The scheduler has the scale of {@code time}. The workers may block, and need three threads. */
+    /** Links with every registered process. */
     public Discovery(
             ProcessId self,
             String cluster,
@@ -67,14 +74,29 @@ public final class Discovery {
             TimeSource time,
             Scheduler scheduler,
             Executor workers) {
+        this(self, cluster, registry, mailbox, direct, LinkSecurity.DEFAULT, time, scheduler, workers);
+    }
+
+    /** The scheduler has the scale of {@code time}. The workers may block, and need three threads. */
+    public Discovery(
+            ProcessId self,
+            String cluster,
+            Registry registry,
+            Mailbox mailbox,
+            DirectTransport direct,
+            LinkSecurity security,
+            TimeSource time,
+            Scheduler scheduler,
+            Executor workers) {
         this.self = self;
         this.registry = registry;
         this.id = mailbox.address();
         this.direct = direct;
+        this.security = security;
         this.workers = workers;
         roster = new Roster(self);
         stepper = new Stepper(time, scheduler, this::settle);
-        transport = new StoreTransport(direct, mailbox, time, scheduler, workers);
+        transport = new StoreTransport(direct, mailbox, this::refused, time, scheduler, workers);
         channel = new PeerChannelBuilder(self, transport, time, scheduler)
                 .cluster(cluster)
                 .maxClockDifference(ANY_DIFFERENCE)
@@ -120,6 +142,10 @@ public final class Discovery {
         stepper.close();
         channel.close();
         return transport.flushed();
+    }
+
+    private void refused(String reason, String remote) {
+        channel.refused(Cause.TOO_MANY, reason, remote);
     }
 
     private void readSoon() {
@@ -178,9 +204,7 @@ public final class Discovery {
         if (obstacle == null && problem != null) {
             log.info("This instance finds the others again.");
         }
-        problem = obstacle == null
-                ? null
-                : "This instance shares locks, but has no links, and its messages reach no other: " + obstacle;
+        problem = obstacle == null ? null : WITHOUT_LINKS + obstacle;
         if (obstacle != null && tookPart) {
             log.error("{}", problem);
             channel.disconnect(obstacle);
@@ -190,15 +214,17 @@ public final class Discovery {
 
     private Contacts contacts() {
         if (contacts == null) {
-            contacts = new Contacts(id, direct);
+            contacts = new Contacts(id, direct, security);
         }
         return contacts;
     }
 
     private void failed(RuntimeException failure) {
         boolean isFirst = problem == null;
-        problem = "This instance finds no new instances until it can use the store again. Its direct links go on. "
-                + failure;
+        problem = failure instanceof LinkException
+                ? WITHOUT_LINKS + failure.getMessage()
+                : "This instance finds no new instances until it can use the store again. Its direct links go on. "
+                        + LogText.of(failure.toString());
         log.atLevel(isFirst ? Level.WARN : Level.DEBUG).log("{}", problem);
     }
 }

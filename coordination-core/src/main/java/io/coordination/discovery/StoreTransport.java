@@ -3,6 +3,7 @@ package io.coordination.discovery;
 import io.coordination.channel.Cause;
 import io.coordination.channel.Contact;
 import io.coordination.channel.Frame;
+import io.coordination.channel.FrameBytes;
 import io.coordination.channel.MalformedMessageException;
 import io.coordination.channel.Pipe;
 import io.coordination.channel.Transport;
@@ -16,11 +17,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +34,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Adds pipes through the store to a transport. A pipe numbers its packets, and breaks if one is lost: links treat it like a socket.
  * A polled mailbox is read only while there is such a pipe.
+ *
+ * <p>No packet is authenticated here, so all that packets can make this process keep is bounded.
  */
 final class StoreTransport implements Transport {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
@@ -37,6 +43,19 @@ final class StoreTransport implements Transport {
     /** In base64, with its head, a packet fits into a notification of PostgreSQL. */
     private static final int PACKET_BYTES = 5_700;
 
+    /** A write is cut into groups of frames. The receiver keeps the packets of a group until it is complete. */
+    private static final int GROUP_BYTES = 20 << 10;
+
+    /** For the incomplete groups of all pipes. Each of 128 copies may have one. */
+    static final int MAXIMUM_KEPT_BYTES = 4 << 20;
+
+    /** Pipes that others have opened, and that no link has accepted yet. */
+    static final int MAXIMUM_UNACCEPTED = 32;
+
+    /** While more packets wait for the store, no pipe of another process is opened: its refusal would wait too. */
+    static final int MAXIMUM_WAITING_PACKETS = 1_024;
+
+    private static final int LONGEST_PACKET = 8_000;
     private static final int MOST_PIPES = 4 * Roster.MOST;
     private static final long POLL = Duration.ofMillis(50).toNanos();
     private static final String MORE = "more";
@@ -49,6 +68,7 @@ final class StoreTransport implements Transport {
 
     private final Transport direct;
     private final Mailbox mailbox;
+    private final BiConsumer<String, String> refusals;
     private final Executor workers;
     private final Stepper stepper;
 
@@ -60,10 +80,19 @@ final class StoreTransport implements Transport {
     private boolean isClosed;
     private long pollAt;
     private long dialed;
+    private int keptBytes;
 
-    StoreTransport(Transport direct, Mailbox mailbox, TimeSource time, Scheduler scheduler, Executor workers) {
+    /** @param refusals is told the reason and the sender if a pipe is not opened */
+    StoreTransport(
+            Transport direct,
+            Mailbox mailbox,
+            BiConsumer<String, String> refusals,
+            TimeSource time,
+            Scheduler scheduler,
+            Executor workers) {
         this.direct = direct;
         this.mailbox = mailbox;
+        this.refusals = refusals;
         this.workers = workers;
         this.stepper = new Stepper(time, scheduler, this::settle);
     }
@@ -110,7 +139,7 @@ final class StoreTransport implements Transport {
 
     private void received(String text, Acceptor acceptor) {
         Matcher packet = PACKET.matcher(text);
-        if (!packet.matches()) {
+        if (text.length() >= LONGEST_PACKET || !packet.matches()) {
             log.debug("A text that came through the store is no packet, and is dropped");
             return;
         }
@@ -118,18 +147,27 @@ final class StoreTransport implements Transport {
         String name = packet.group(2);
         long number = Long.parseLong(packet.group(3));
         stepper.act(now -> {
-            if (number == 0
-                    && name.startsWith(from)
-                    && !pipes.containsKey(name)
-                    && pipes.size() < MOST_PIPES
-                    && !isClosed) {
-                open(name, from, acceptor.accept());
+            boolean isFirst = number == 0 && name.startsWith(from) && !from.equals(mailbox.address());
+            if (isFirst && !pipes.containsKey(name) && !isClosed) {
+                accept(name, from, acceptor);
             }
             StorePipe pipe = pipes.get(name);
             if (pipe != null) {
                 pipe.received(number, packet.group(4), packet.group(5));
             }
         });
+    }
+
+    private void accept(String name, String from, Acceptor acceptor) {
+        long unaccepted =
+                pipes.values().stream().filter(StorePipe::awaitsAcceptance).count();
+        if (unaccepted < MAXIMUM_UNACCEPTED && pipes.size() < MOST_PIPES && outgoing.size() < MAXIMUM_WAITING_PACKETS) {
+            open(name, from, acceptor.accept());
+        } else {
+            stepper.afterwards(() -> refusals.accept(
+                    "too many links through the store are being opened. A copy will try again.",
+                    Contact.STORE + ":" + from));
+        }
     }
 
     private long settle(long now) {
@@ -185,7 +223,9 @@ final class StoreTransport implements Transport {
         private final String name;
         private final String other;
         private final Listener listener;
-        private final ByteArrayOutputStream parts = new ByteArrayOutputStream();
+        private ByteArrayOutputStream group = new ByteArrayOutputStream();
+        private boolean isAccepted;
+        private boolean isRefused;
         private long sent;
         private long received;
 
@@ -197,18 +237,31 @@ final class StoreTransport implements Transport {
 
         @Override
         public void write(List<Frame> frames, Runnable written) {
-            byte[] bytes = FrameBytes.write(frames);
+            List<byte[]> groups = new ArrayList<>();
+            for (int first = 0, end; first < frames.size(); first = end) {
+                end = FrameBytes.endOfGroup(frames, first, GROUP_BYTES);
+                groups.add(FrameBytes.write(frames.subList(first, end)));
+            }
             stepper.act(now -> {
                 if (pipes.get(name) == this) {
-                    for (int from = 0; from < bytes.length; from += PACKET_BYTES) {
-                        int to = Math.min(bytes.length, from + PACKET_BYTES);
-                        add(
-                                to < bytes.length ? MORE : LAST,
-                                Base64.getEncoder().encodeToString(Arrays.copyOfRange(bytes, from, to)));
-                    }
+                    isAccepted = isAccepted || frames.stream().anyMatch(Frame.Accepted.class::isInstance);
+                    groups.forEach(this::addPackets);
                     whenSent.add(written);
                 }
             });
+        }
+
+        boolean awaitsAcceptance() {
+            return !isAccepted && name.startsWith(other);
+        }
+
+        private void addPackets(byte[] bytes) {
+            for (int from = 0; from < bytes.length; from += PACKET_BYTES) {
+                int to = Math.min(bytes.length, from + PACKET_BYTES);
+                add(
+                        to < bytes.length ? MORE : LAST,
+                        Base64.getEncoder().encodeToString(Arrays.copyOfRange(bytes, from, to)));
+            }
         }
 
         private void add(String kind, String data) {
@@ -219,21 +272,49 @@ final class StoreTransport implements Transport {
         void received(long number, String kind, String data) {
             if (kind.equals(CLOSE)) {
                 drop("the other end closed it.");
-            } else if (number != received++ || parts.size() > FrameBytes.LONGEST) {
+            } else if (number != received++) {
                 end("the store has lost a packet.");
-            } else {
+            } else if (!isRefused) {
                 try {
-                    parts.writeBytes(Base64.getDecoder().decode(data));
-                    if (kind.equals(LAST)) {
-                        List<Frame> frames = FrameBytes.read(parts.toByteArray());
-                        parts.reset();
+                    keep(Base64.getDecoder().decode(data));
+                    if (kind.equals(LAST) && !isRefused) {
+                        byte[] bytes = takeGroup();
+                        List<Frame> frames = FrameBytes.read(bytes, 0, bytes.length);
                         stepper.afterwards(() -> listener.received(frames));
                     }
                 } catch (MalformedMessageException | IllegalArgumentException malformed) {
-                    stepper.afterwards(
-                            () -> listener.malformed(Cause.MALFORMED, String.valueOf(malformed.getMessage())));
+                    refuse(Cause.MALFORMED, String.valueOf(malformed.getMessage()));
                 }
             }
+        }
+
+        private void keep(byte[] bytes) {
+            group.writeBytes(bytes);
+            keptBytes += bytes.length;
+            if (group.size() > FrameBytes.LONGEST) {
+                refuse(Cause.TOO_LARGE, "it sent more than " + FrameBytes.LONGEST + " bytes at once.");
+            } else if (keptBytes > MAXIMUM_KEPT_BYTES) {
+                Collections.max(pipes.values(), Comparator.comparingInt(pipe -> pipe.group.size()))
+                        .refuse(
+                                Cause.TOO_LARGE,
+                                "incomplete messages from the store have more than " + MAXIMUM_KEPT_BYTES
+                                        + " bytes, and its own is the largest.");
+            }
+        }
+
+        private byte[] takeGroup() {
+            byte[] bytes = group.toByteArray();
+            keptBytes -= bytes.length;
+            // A stream that is only reset would keep its array
+            group = new ByteArrayOutputStream();
+            return bytes;
+        }
+
+        /** Reads nothing more. The link says why, and closes the pipe. */
+        private void refuse(Cause cause, String reason) {
+            isRefused = true;
+            takeGroup();
+            stepper.afterwards(() -> listener.malformed(cause, reason));
         }
 
         @Override
@@ -250,6 +331,7 @@ final class StoreTransport implements Transport {
 
         private void drop(String reason) {
             pipes.remove(name);
+            takeGroup();
             stepper.afterwards(() -> listener.closed(reason));
         }
 

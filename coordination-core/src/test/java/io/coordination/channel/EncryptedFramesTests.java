@@ -30,11 +30,12 @@ class EncryptedFramesTests {
     private final Handshake dialer =
             new Handshake(identity(DIALER, new Route(ACCEPTOR.nodeId(), URI.create("store:1"), ACCEPTOR, 1_100)));
     private final Handshake acceptor = new Handshake(identity(ACCEPTOR, null));
-    private final Frame.Hello hello = dialer.hello(NOW);
+    private Frame.Hello hello;
     private final Map<String, Body> written = new TreeMap<>();
 
     @BeforeEach
     void link() throws LinkRefusedException {
+        hello = dialer.hello(NOW);
         Frame.Welcome welcome = acceptor.answer(hello, NOW);
         Frame.Proof proof = dialer.answer(welcome, ACCEPTOR.nodeId(), NOW);
         acceptor.check(proof);
@@ -43,11 +44,14 @@ class EncryptedFramesTests {
     }
 
     @Test
-    void proofsAndMessagesAreWrittenAsReleased() {
+    void proofsAndMessagesAreWrittenAsReleased() throws LinkRefusedException {
         for (Role sender : Role.values()) {
-            MessageCipher cipher = (sender == Role.DIALER ? dialer : acceptor).cipher(sender);
-            MESSAGES.forEach(
-                    message -> written.put(name(message, sender), ((Frame.Message) cipher.encrypt(message)).body()));
+            LinkCipher cipher = cipherOf(sender);
+            for (Frame.Message message : MESSAGES) {
+                Frame.Message encrypted =
+                        (Frame.Message) cipher.encrypt(List.of(message)).get(0);
+                written.put(name(message, sender), encrypted.body());
+            }
         }
 
         assertThat(hello.greeting().fields())
@@ -59,13 +63,17 @@ class EncryptedFramesTests {
     @ParameterizedTest
     @EnumSource
     void releasedMessagesAreDecrypted(Role sender) throws LinkRefusedException {
-        MessageCipher cipher = (sender == Role.DIALER ? acceptor : dialer).cipher(sender);
+        LinkCipher cipher = cipherOf(sender == Role.DIALER ? Role.ACCEPTOR : Role.DIALER);
 
         for (Frame.Message message : MESSAGES) {
             Body encrypted = RELEASED.get(name(message, sender));
             assertThat(cipher.decrypt(new Frame.Message(message.number(), message.destination(), encrypted)))
-                    .isEqualTo(message);
+                    .containsExactly(message);
         }
+    }
+
+    private LinkCipher cipherOf(Role end) {
+        return (end == Role.DIALER ? dialer : acceptor).cipherAfterAcceptance(end, LinkCipher.NONE);
     }
 
     private static String name(Frame.Message message, Role sender) {
@@ -81,7 +89,7 @@ class EncryptedFramesTests {
                 List.of(1),
                 Duration.ofSeconds(1),
                 () -> "nonce of " + self.nodeId(),
-                other -> Secret.of("Sl2dW6TOLeFyjjv0gDUPJeB+IclH0Z4zdvCbPB4WF0I="),
+                other -> new Contact(other, List.of(), Secret.of("Sl2dW6TOLeFyjjv0gDUPJeB+IclH0Z4zdvCbPB4WF0I=")),
                 route,
                 List.of());
     }

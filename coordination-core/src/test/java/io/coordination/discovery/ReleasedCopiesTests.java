@@ -7,6 +7,7 @@ import io.coordination.channel.Body;
 import io.coordination.channel.Cause;
 import io.coordination.channel.Contact;
 import io.coordination.channel.Destination;
+import io.coordination.channel.Encryption;
 import io.coordination.channel.Frame;
 import io.coordination.channel.Greeting;
 import io.coordination.channel.Pipe;
@@ -24,6 +25,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import javax.crypto.KeyAgreement;
 import org.junit.jupiter.api.Test;
 
@@ -60,7 +62,7 @@ class ReleasedCopiesTests {
 
     @Test
     void bothCopiesDeriveTheSameSecretFromTheirRegistrations() throws Exception {
-        Contacts contacts = new Contacts(HERE, direct);
+        Contacts contacts = new Contacts(HERE, direct, LinkSecurity.DEFAULT);
         ProcessId other = new ProcessId("box-b", 1);
         String ownKey = contacts.ownDetails.split(" ")[1];
         KeyFactory keys = KeyFactory.getInstance("X25519");
@@ -74,10 +76,13 @@ class ReleasedCopiesTests {
         List<Contact> found =
                 contacts.of(List.of(new Registry.Entry(other, "1 " + PUBLIC_KEY + " " + THERE + " " + ADDRESS, 0, 1)));
 
-        assertThat(contacts.ownDetails).isEqualTo("1 " + ownKey + " " + HERE + " " + ADDRESS);
+        assertThat(contacts.ownDetails)
+                .as("release 0.2 ignores the fragment of an address")
+                .matches(Pattern.quote("1 " + ownKey + " " + HERE + " " + ADDRESS) + "#tls=[\\w-]{43}");
         assertThat(found)
                 .usingRecursiveComparison()
-                .isEqualTo(List.of(new Contact(other, List.of(ADDRESS, URI.create("store:" + THERE)), secret)));
+                .isEqualTo(List.of(new Contact(
+                        other, List.of(ADDRESS, URI.create("store:" + THERE)), secret, new Encryption.Legacy(false))));
     }
 
     @Test
@@ -86,7 +91,8 @@ class ReleasedCopiesTests {
         SystemTimeSource time = new SystemTimeSource();
         End end = new End();
         try (SystemScheduler scheduler = new SystemScheduler(time);
-                StoreTransport transport = new StoreTransport(direct, store, time, scheduler, Runnable::run)) {
+                StoreTransport transport =
+                        new StoreTransport(direct, store, (reason, remote) -> {}, time, scheduler, Runnable::run)) {
             transport.listen(End::new);
             transport.dial(URI.create("store:" + THERE), end);
 

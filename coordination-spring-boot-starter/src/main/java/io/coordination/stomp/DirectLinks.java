@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 /** A {@link StompTransport} that finds its own addresses. */
 public final class DirectLinks implements DirectTransport {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
+    private static final int HIGHEST_PORT = 65_535;
 
     private final @Nullable StompTransport transport;
     private final @Nullable String advertised;
@@ -35,7 +36,7 @@ public final class DirectLinks implements DirectTransport {
     public static URI parse(String advertised) {
         boolean isBareIpv6 = advertised.matches("[0-9a-fA-F]*:[0-9a-fA-F]*:[0-9a-fA-F:.]*");
         URI address = URI.create("//" + (isBareIpv6 ? "[" + advertised + "]" : advertised));
-        if (address.getHost() == null || address.getPort() > 65_535 || !advertised.matches("[^/?#@]{1,260}")) {
+        if (address.getHost() == null || address.getPort() > HIGHEST_PORT || !advertised.matches("[^/?#@]{1,260}")) {
             throw new IllegalArgumentException("It is a host, or host:port, but was \"" + advertised + "\".");
         }
         return address;
@@ -54,11 +55,14 @@ public final class DirectLinks implements DirectTransport {
         }
         URI given = advertised == null ? null : parse(advertised);
         int port = given != null && given.getPort() > 0 ? given.getPort() : transport.port();
-        String scheme = transport.settings.tls() == null ? "ws://" : "wss://";
         addresses = hosts(given, transport.settings.address()).stream()
-                .map(host -> URI.create(scheme + host + ":" + port))
+                .map(host -> address(transport, host, port))
                 .toList();
         log.info("Other instances find this one in the store, and link at {}", addresses);
+    }
+
+    private static URI address(StompTransport transport, String host, int port) {
+        return URI.create((transport.settings.tls() == null ? "ws://" : "wss://") + host + ":" + port);
     }
 
     private List<String> hosts(@Nullable URI given, @Nullable InetAddress bound) {
@@ -75,9 +79,17 @@ public final class DirectLinks implements DirectTransport {
         return addresses;
     }
 
+    /** Takes only hosts and ports, so that a registration can neither choose the request nor switch TLS off. */
     @Override
     public List<URI> toDial(List<URI> registered) {
-        return transport == null ? List.of() : machine.toDial(registered);
+        StompTransport own = transport;
+        if (own == null) {
+            return List.of();
+        }
+        return machine.toDial(registered.stream()
+                .filter(given -> given.getHost() != null && given.getPort() > 0 && given.getPort() <= HIGHEST_PORT)
+                .map(given -> address(own, given.getHost(), given.getPort()))
+                .toList());
     }
 
     @Override

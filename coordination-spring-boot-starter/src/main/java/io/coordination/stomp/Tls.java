@@ -58,6 +58,10 @@ record Tls(SSLContext context, SslOptions options) {
                 .build();
     }
 
+    SSLEngine withoutSocket() {
+        return configured(context.createSSLEngine(), false);
+    }
+
     private SSLEngine configured(SSLEngine engine, boolean isClient) {
         engine.setUseClientMode(isClient);
         SSLParameters parameters = engine.getSSLParameters();

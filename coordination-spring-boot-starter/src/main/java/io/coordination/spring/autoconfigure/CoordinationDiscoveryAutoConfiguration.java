@@ -54,6 +54,7 @@ public final class CoordinationDiscoveryAutoConfiguration {
                 registry,
                 mailbox,
                 new DirectLinks(transport, peers.advertise()),
+                Links.security(peers, bundles),
                 own.time(),
                 own.scheduler(),
                 Workers.onDemand("coordination-discovery"));

@@ -143,7 +143,7 @@ public record CoordinationProperties(
      * @param ssl Certificates for both directions.
      * @param previousMembers Node ids of the voters before a change of members; to be given during the change.
      * @param fresh Whether voters that all restart together may vote at once. Only where no earlier process can still run.
-     * @param secret Shared secret of all members, at least 16 characters. Members need it, or an SSL bundle.
+     * @param secret Shared secret of all members, at least 16 characters. Members need it, or an SSL bundle. Copies that have one link only with copies that know it.
      * @param grant Longest time that a vote lasts; longer leases live by renewal. A voter that restarts may be silent so long.
      * @param dataDirectory Directory that survives restarts, where this voter keeps the bound of its tokens. Without one they rise by the wall clocks.
      * @param maxClockDifference By how much the wall clocks of two instances may differ.
@@ -228,9 +228,19 @@ public record CoordinationProperties(
     /**
      * Certificates of links.
      *
-     * @param bundle Name of the SSL bundle for mutual TLS. Members need it, or a secret.
+     * @param bundle Name of the SSL bundle for mutual TLS. Members need it, or a secret. Copies that have one link only with copies whose certificate it trusts.
+     * @param legacyCipher Whether copies link with copies of release 0.2, which have no TLS. By default they do, unless that would bypass the secret or the bundle.
      */
-    public record Ssl(@Nullable String bundle) {}
+    public record Ssl(@Nullable String bundle, @Nullable Boolean legacyCipher) {
+
+        @ConstructorBinding
+        public Ssl {}
+
+        /** With the default for copies of release 0.2. */
+        public Ssl(@Nullable String bundle) {
+            this(bundle, null);
+        }
+    }
 
     /**
      * How locks behave where nothing more specific is said.

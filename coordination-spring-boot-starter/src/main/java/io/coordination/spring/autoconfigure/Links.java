@@ -3,8 +3,11 @@ package io.coordination.spring.autoconfigure;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.channel.LinkException;
 import io.coordination.channel.PeerChannel;
+import io.coordination.channel.Secret;
+import io.coordination.discovery.LinkSecurity;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Peers;
+import io.coordination.stomp.BundleEngines;
 import io.coordination.stomp.StompTransport;
 import java.net.InetAddress;
 import java.net.URI;
@@ -41,6 +44,29 @@ final class Links {
             bundles.getObject().addBundleUpdateHandler(name, transport::renew);
         }
         return transport;
+    }
+
+    /** The conditions for links between discovered copies. */
+    static LinkSecurity security(Peers peers, ObjectProvider<SslBundles> bundles) {
+        String secret = StringUtils.hasText(peers.secret()) ? peers.secret() : null;
+        String name = peers.ssl().bundle();
+        BundleEngines certificates = null;
+        if (StringUtils.hasText(name)) {
+            certificates = new BundleEngines(bundles.getObject().getBundle(name));
+            bundles.getObject().addBundleUpdateHandler(name, certificates::renew);
+        }
+        if (secret != null && secret.length() < Secret.SHORTEST) {
+            // Not an error, as release 0.2 started with any secret
+            log.warn(
+                    "The secret of the links has fewer than {} characters, and can be guessed. Make a longer"
+                            + " coordination.peers.secret with: openssl rand -base64 32",
+                    Secret.SHORTEST);
+        }
+        if (Boolean.TRUE.equals(peers.ssl().legacyCipher()) && (secret != null || certificates != null)) {
+            log.warn("A process that registers as a copy of release 0.2 can link without secret and certificate."
+                    + " Remove coordination.peers.ssl.legacy-cipher=true after the update.");
+        }
+        return new LinkSecurity(secret, certificates, peers.ssl().legacyCipher());
     }
 
     private static @Nullable InetAddress address(Peers peers) {

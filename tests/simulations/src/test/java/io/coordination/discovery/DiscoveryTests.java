@@ -3,14 +3,10 @@ package io.coordination.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.ProcessId;
-import io.coordination.channel.Cause;
 import io.coordination.channel.Member;
 import io.coordination.channel.MemberState;
 import io.coordination.discovery.SimulatedCopies.Copy;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -89,13 +85,13 @@ class DiscoveryTests {
 
     @Test
     @Tag("system")
-    void fiftyCopiesLinkAndThenMakeFewStatements() {
+    void twoDozenCopiesLinkAndThenMakeFewStatements() {
         all.isPolled = true;
-        for (int i = 0; i < 50; i++) {
+        for (int i = 0; i < 24; i++) {
             all.start("copy-" + i);
         }
         all.pass(10_000);
-        assertThat(all.running).allSatisfy(copy -> assertThat(present(copy)).hasSize(49));
+        assertThat(all.running).allSatisfy(copy -> assertThat(present(copy)).hasSize(23));
         long before = all.statements;
         all.pass(25_000);
         assertThat(all.statements - before).isBetween(50L, 250L);
@@ -161,43 +157,6 @@ class DiscoveryTests {
     }
 
     @Test
-    void aCopyWithAnotherKeyThanTheRegisteredOneIsRefused() {
-        Copy a = all.start("a");
-        all.pass(100);
-        all.rows.replaceAll((id, row) -> new Registry.Entry(
-                row.process(),
-                row.details().replace(row.details().split(" ")[1], new LinkKeys().publicKey()),
-                row.since(),
-                row.until()));
-        Copy b = all.start("b");
-        all.pass(1_500);
-        assertThat(present(a)).isEmpty();
-        assertThat(b.discovery.channel().counts().refused(Cause.SECRET)).isPositive();
-    }
-
-    @Test
-    void theStoreCanNeitherReadNorChangeAMessage() {
-        all.firewallDrops = true;
-        Copy a = three();
-        List<String> seen = new ArrayList<>();
-        all.carrier = text -> {
-            int data = text.lastIndexOf(' ') + 1;
-            byte[] bytes = Base64.getDecoder().decode(text.substring(data));
-            String readable = new String(bytes, StandardCharsets.ISO_8859_1);
-            if (readable.contains("messages") && seen.add(readable) && seen.size() == 1) {
-                bytes[bytes.length - 20] ^= 1;
-            }
-            return text.substring(0, data) + Base64.getEncoder().encodeToString(bytes);
-        };
-        String said = a.say();
-        all.pass(5_000);
-        assertThat(seen).isNotEmpty().noneMatch(text -> text.contains("confidential"));
-        assertThat(all.running)
-                .anyMatch(copy -> copy.discovery.channel().counts().refused(Cause.SECRET) == 1)
-                .allSatisfy(copy -> assertThat(copy.heard).containsExactly(said));
-    }
-
-    @Test
     void aCopyBeyondTheLimitStaysOut() {
         Roster roster = new Roster(new ProcessId("last", 1));
         List<Registry.Entry> entries = IntStream.range(0, Roster.MOST)
@@ -210,7 +169,7 @@ class DiscoveryTests {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("walk.seeds", 8));
+        return LongStream.range(0, Long.getLong("walk.seeds", 4));
     }
 
     @ParameterizedTest

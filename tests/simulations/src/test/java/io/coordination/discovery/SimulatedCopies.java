@@ -15,6 +15,7 @@ import io.coordination.test.InMemoryNetwork;
 import io.coordination.test.VirtualTime;
 import io.coordination.time.Moment;
 import io.coordination.time.Scheduler;
+import io.coordination.time.Scheduler.Scheduled;
 import io.coordination.time.TimeSource;
 import java.lang.reflect.Type;
 import java.net.URI;
@@ -33,7 +34,10 @@ import java.util.function.UnaryOperator;
 /** Copies of an application in virtual time, with the shipped discovery, links and messages, and a store that may be slow or away. */
 final class SimulatedCopies {
     final VirtualTime time = new VirtualTime();
-    final InMemoryNetwork network = new InMemoryNetwork(time, time, Duration.ofMillis(1), 100_000_000);
+
+    /** Without a limit of bandwidth: signatures vary in length, which must not change the run of a seed. */
+    final InMemoryNetwork network = new InMemoryNetwork(time, time, Duration.ofMillis(1), Long.MAX_VALUE);
+
     final Map<String, Entry> rows = new HashMap<>();
     final List<Copy> running = new ArrayList<>();
     final SplittableRandom random;
@@ -44,8 +48,17 @@ final class SimulatedCopies {
     int slowestMillis = 2;
     long statements;
 
+    /** For the copies that start from now on. */
+    LinkSecurity security = LinkSecurity.DEFAULT;
+
     /** Changes a packet in the store, or loses it by returning null. */
     UnaryOperator<String> carrier = text -> text;
+
+    /** Changes the details of a registration in the store. */
+    UnaryOperator<String> registrar = details -> details;
+
+    /** Answers direct dials in place of the network; null for none. */
+    Consumer<Pipe.Listener> intercept;
 
     private final Map<String, Copy> mailboxes = new HashMap<>();
 
@@ -125,6 +138,7 @@ final class SimulatedCopies {
                     this,
                     this,
                     new Sockets(host),
+                    security,
                     clock,
                     timer,
                     task -> timer.at(time.nanos() + 1_000 + random.nextLong(slowestMillis * 1_000_000L), task));
@@ -189,7 +203,7 @@ final class SimulatedCopies {
                     id,
                     new Entry(
                             process,
-                            details,
+                            registrar.apply(details),
                             before != null && before.until() > now ? before.since() : now,
                             now + lifetime.toNanos() / 1_000));
         }
@@ -224,10 +238,10 @@ final class SimulatedCopies {
             for (Packet packet : sent) {
                 Copy to = mailboxes.get(packet.to());
                 String text = carrier.apply(packet.text());
-                if (text != null) {
+                if (text != null && to != null) {
                     to.packets.add(text);
                 }
-                if (!isPolled && !to.isFrozen) {
+                if (!isPolled && to != null && !to.isFrozen) {
                     time.at(time.nanos(), to::take);
                 }
             }
@@ -240,6 +254,10 @@ final class SimulatedCopies {
                 take();
             }
             return isPolled;
+        }
+
+        void receive(String packet) {
+            receiver.accept(packet);
         }
 
         private void take() {
@@ -277,7 +295,9 @@ final class SimulatedCopies {
 
         @Override
         public void dial(URI address, Pipe.Listener listener) {
-            if (!firewallDrops && !address.equals(SILENT)) {
+            if (intercept != null) {
+                intercept.accept(listener);
+            } else if (!firewallDrops && !address.equals(SILENT)) {
                 transport.dial(address, listener);
             }
         }

@@ -1,6 +1,5 @@
 package io.coordination.discovery;
 
-import io.coordination.channel.LinkException;
 import io.coordination.channel.Secret;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -8,20 +7,26 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
+import java.util.Optional;
 import javax.crypto.KeyAgreement;
 
-/** The key pair of this process (X25519, RFC 7748). The store has only public keys, so the right to read it is not enough to link. */
-final class LinkKeys {
+/** Agrees with a copy of release 0.2 on the secret of its cipher (X25519, RFC 7748). */
+final class LegacyKeys {
     private static final String ALGORITHM = "X25519";
 
     private final KeyPair pair;
 
-    LinkKeys() {
+    private LegacyKeys(KeyPair pair) {
+        this.pair = pair;
+    }
+
+    /** Empty if this runtime lacks the algorithm, as in FIPS mode. */
+    static Optional<LegacyKeys> generate() {
         try {
-            pair = KeyPairGenerator.getInstance(ALGORITHM).generateKeyPair();
-        } catch (GeneralSecurityException e) {
-            throw new LinkException(
-                    "This Java runtime has no " + ALGORITHM + ", which links need. Add the module jdk.crypto.ec.", e);
+            return Optional.of(
+                    new LegacyKeys(KeyPairGenerator.getInstance(ALGORITHM).generateKeyPair()));
+        } catch (GeneralSecurityException missing) {
+            return Optional.empty();
         }
     }
 

@@ -1,21 +1,21 @@
-package io.coordination.discovery;
+package io.coordination.channel;
 
-import io.coordination.channel.Body;
-import io.coordination.channel.Destination;
-import io.coordination.channel.Frame;
-import io.coordination.channel.Greeting;
-import io.coordination.channel.MalformedMessageException;
-import io.coordination.channel.WireReader;
-import io.coordination.channel.WireWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/** Frames of a link as bytes, for pipes through the store; see {@code docs/wire.md}. */
-final class FrameBytes extends WireReader {
-    /** More than a link writes at once. */
-    static final int LONGEST = 512 << 10;
+/** Frames of a link as bytes, for TLS and for pipes through the store; see {@code docs/wire.md}. Internal. */
+public final class FrameBytes extends WireReader {
+    /** The maximum length of a group of frames. A link writes less at once. */
+    public static final int LONGEST = 512 << 10;
+
+    /** A link writes fewer at once. Without this bound, each byte could become an object. */
+    private static final int MAXIMUM_FRAMES = 4_096;
+
+    /** Kind, number, destination and length of a message fit. */
+    private static final int HEAD_BYTES = 48;
 
     private static final int LONGEST_TEXT = 8_192;
     private static final int HELLO = 0;
@@ -28,17 +28,36 @@ final class FrameBytes extends WireReader {
     private static final int PING = 7;
     private static final int PONG = 8;
 
-    private FrameBytes(byte[] bytes) {
-        super(bytes);
+    /** The destination of the previous message, which the next one probably has too. */
+    private @Nullable Destination last;
+
+    private FrameBytes(byte[] bytes, int offset, int length) {
+        super(bytes, offset, length);
     }
 
-    static byte[] write(List<Frame> frames) {
+    /** {@return the index after the last frame that fits into about so many bytes with the first} The first always fits. */
+    public static int endOfGroup(List<Frame> frames, int first, int maximumBytes) {
+        int end = first;
+        for (int bytes = 0; end < frames.size(); end++) {
+            bytes += HEAD_BYTES
+                    + (frames.get(end) instanceof Frame.Message message
+                            ? message.body().length()
+                            : 0);
+            if (bytes > maximumBytes && end > first) {
+                break;
+            }
+        }
+        return end;
+    }
+
+    /** {@return the bytes of these frames} */
+    public static byte[] write(List<Frame> frames) {
         WireWriter to = new WireWriter(LONGEST);
         frames.forEach(frame -> write(frame, to));
         return to.toBytes();
     }
 
-    private static void write(Frame frame, WireWriter to) {
+    static void write(Frame frame, WireWriter to) {
         if (frame instanceof Frame.Hello hello) {
             to.octet(HELLO);
             write(hello.greeting(), to);
@@ -80,11 +99,15 @@ final class FrameBytes extends WireReader {
         });
     }
 
-    static List<Frame> read(byte[] bytes) throws MalformedMessageException {
-        FrameBytes from = new FrameBytes(bytes);
+    /** {@return the frames in this part of an array} Their bodies are not copied. */
+    public static List<Frame> read(byte[] bytes, int offset, int length) throws MalformedMessageException {
+        FrameBytes from = new FrameBytes(bytes, offset, length);
         List<Frame> frames = new ArrayList<>();
         try {
             while (from.hasMore()) {
+                if (frames.size() == MAXIMUM_FRAMES) {
+                    throw from.malformed("it has more than " + MAXIMUM_FRAMES + " frames");
+                }
                 frames.add(from.frame());
             }
         } catch (IllegalArgumentException refused) {
@@ -100,11 +123,18 @@ final class FrameBytes extends WireReader {
             case PROOF -> new Frame.Proof(text(LONGEST_TEXT));
             case ACCEPTED -> new Frame.Accepted();
             case REFUSED -> new Frame.Refused(text(LONGEST_TEXT));
-            case MESSAGE -> new Frame.Message(signed(), new Destination(text(LONGEST_TEXT)), body(Body.LONGEST));
+            case MESSAGE -> new Frame.Message(signed(), destination(), body(Body.LONGEST));
             case ACKNOWLEDGED -> new Frame.Acknowledged(signed());
             case PING -> new Frame.Ping(signed());
             default -> new Frame.Pong(signed(), signed());
         };
+    }
+
+    private Destination destination() throws MalformedMessageException {
+        if (last == null || !skipText(last.name())) {
+            last = new Destination(text(LONGEST_TEXT));
+        }
+        return last;
     }
 
     private Greeting greeting() throws MalformedMessageException {

@@ -1,0 +1,176 @@
+package io.coordination.channel;
+
+import io.coordination.tls.TlsPeer;
+import io.coordination.tls.TlsSession;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import javax.net.ssl.SSLException;
+
+/**
+ * Carries the frames of a link inside TLS, and the records of TLS as messages of the pipe. Only the dialer's hello stays outside, as it
+ * tells the acceptor which key to pin. The proofs cover it.
+ *
+ * <p>A pipe expects a handshake of its own before it carries large messages. So the ends also send an empty welcome, an empty proof and an
+ * acceptance outside. These mean nothing to the link.
+ */
+final class TlsCipher implements LinkCipher {
+    private static final Destination TLS = new Destination("tls");
+
+    /** With its length, a group of frames fits into one record. */
+    private static final int GROUP_BYTES = (16 << 10) - Integer.BYTES;
+
+    /** One record fits, also inside the session with the operator's certificates. */
+    private static final int PIECE_BYTES = 17 << 10;
+
+    /** The dialer updates the keys of both ends every hour. */
+    private static final long PINGS_PER_KEY = Duration.ofHours(1).dividedBy(LinkLimits.PING_INTERVAL);
+
+    private final Role role;
+    private final TlsSession session;
+    private final WireWriter group = new WireWriter(FrameBytes.LONGEST);
+
+    /** The beginning of a group of frames. */
+    private ByteBuffer unread = ByteBuffer.allocate(0);
+
+    private boolean hasGreeted;
+    private boolean hasHeardInside;
+    private boolean hasFailed;
+    private long pings;
+
+    /** @param certified whether the pipe has checked the operator's certificates */
+    TlsCipher(TlsPeer peer, Role role, boolean certified) throws LinkRefusedException {
+        this.role = role;
+        TlsSession.Side side = role == Role.DIALER ? TlsSession.Side.CLIENT : TlsSession.Side.SERVER;
+        try {
+            session = certified ? peer.open(side) : peer.openWithCertificates(side);
+        } catch (SSLException | RuntimeException e) {
+            throw failed(e);
+        }
+    }
+
+    @Override
+    public List<Frame> encrypt(List<Frame> frames) throws LinkRefusedException {
+        if (hasFailed || !session.isEstablished() && frames.stream().anyMatch(Frame.Refused.class::isInstance)) {
+            hasFailed = true;
+            return frames.stream().filter(Frame.Refused.class::isInstance).toList();
+        } else if (!hasGreeted && frames.isEmpty()) {
+            return frames;
+        }
+        List<Frame> outside = new ArrayList<>();
+        List<Frame> inside = hasGreeted ? frames : greet(frames, outside);
+        try {
+            addRecords(outside);
+            for (int next = 0; next < inside.size(); ) {
+                next = write(inside, next, outside);
+                addRecords(outside);
+            }
+        } catch (SSLException | RuntimeException e) {
+            throw failed(e);
+        }
+        return outside;
+    }
+
+    /** Returns the frames that go inside. */
+    private List<Frame> greet(List<Frame> first, List<Frame> outside) {
+        hasGreeted = true;
+        if (role == Role.ACCEPTOR) {
+            outside.add(new Frame.Welcome(Greeting.of(Map.of()), ""));
+            return first;
+        }
+        outside.add(first.get(0));
+        outside.add(new Frame.Proof(""));
+        return first.subList(1, first.size());
+    }
+
+    /** Encrypts one group, and returns the index after its last frame. */
+    private int write(List<Frame> frames, int first, List<Frame> outside) throws SSLException {
+        int end = FrameBytes.endOfGroup(frames, first, GROUP_BYTES);
+        for (int i = 0; i < Integer.BYTES; i++) {
+            group.octet(0);
+        }
+        for (Frame frame : frames.subList(first, end)) {
+            FrameBytes.write(frame, group);
+            if (frame instanceof Frame.Accepted) {
+                outside.add(frame);
+            } else if (frame instanceof Frame.Ping && role == Role.DIALER && ++pings % PINGS_PER_KEY == 0) {
+                session.updateKeys();
+            }
+        }
+        ByteBuffer bytes = group.drainBuffer();
+        session.write(bytes.putInt(0, bytes.remaining() - Integer.BYTES));
+        return end;
+    }
+
+    private void addRecords(List<Frame> outside) throws SSLException {
+        ByteBuffer records = session.drain();
+        while (records.hasRemaining()) {
+            byte[] piece = new byte[Math.min(PIECE_BYTES, records.remaining())];
+            records.get(piece);
+            outside.add(new Frame.Message(0, TLS, Body.of(piece)));
+        }
+    }
+
+    @Override
+    public List<Frame> decrypt(Frame frame) throws LinkRefusedException {
+        if (frame instanceof Frame.Message message && message.destination().equals(TLS)) {
+            return read(message.body());
+        } else if (frame instanceof Frame.Refused refused && !hasHeardInside) {
+            // The other end may have no session in which it could say why
+            return List.of(new Frame.Refused(LinkRefusedException.unauthenticated(refused.reason())));
+        } else if (frame instanceof Frame.Welcome || frame instanceof Frame.Proof || frame instanceof Frame.Accepted) {
+            return List.of();
+        }
+        throw LinkRefusedException.changedOnItsWay();
+    }
+
+    private List<Frame> read(Body records) throws LinkRefusedException {
+        try {
+            ByteBuffer plain = session.read(ByteBuffer.wrap(records.array, records.offset, records.length()));
+            hasHeardInside |= plain.hasRemaining();
+            unread = unread.hasRemaining()
+                    ? ByteBuffer.allocate(unread.remaining() + plain.remaining())
+                            .put(unread)
+                            .put(plain)
+                            .flip()
+                    : plain;
+        } catch (SSLException | RuntimeException e) {
+            throw failed(e);
+        }
+        try {
+            return wholeGroups();
+        } catch (MalformedMessageException e) {
+            throw new LinkRefusedException(Cause.MALFORMED, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private List<Frame> wholeGroups() throws MalformedMessageException, LinkRefusedException {
+        List<Frame> frames = new ArrayList<>();
+        while (unread.remaining() >= Integer.BYTES) {
+            int begin = unread.position() + Integer.BYTES;
+            int length = unread.getInt(unread.position());
+            if (length < 0 || length > FrameBytes.LONGEST) {
+                throw new LinkRefusedException(
+                        Cause.TOO_LARGE, "it sent more than " + FrameBytes.LONGEST + " bytes at once.");
+            } else if (length > unread.limit() - begin) {
+                break;
+            }
+            frames.addAll(FrameBytes.read(unread.array(), begin, length));
+            unread.position(begin + length);
+        }
+        return frames;
+    }
+
+    private LinkRefusedException failed(Exception failure) {
+        hasFailed = true;
+        return hasHeardInside
+                ? LinkRefusedException.changedOnItsWay()
+                : new LinkRefusedException(
+                        Cause.SECRET,
+                        "the TLS handshake has failed: " + failure.getMessage()
+                                + ". If an instance has coordination.peers.ssl.bundle, all must have one and trust each other's"
+                                + " certificates.");
+    }
+}

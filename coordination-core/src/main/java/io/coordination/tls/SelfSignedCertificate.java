@@ -1,0 +1,82 @@
+package io.coordination.tls;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.Signature;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.HexFormat;
+
+/**
+ * Puts a public key into an X.509 certificate (RFC 5280), as TLS needs one and the JDK has no API that makes one. The other end looks
+ * only at the key, so name and validity are constants.
+ */
+final class SelfSignedCertificate {
+    // Tags of DER
+    private static final int INTEGER = 0x02;
+    private static final int BIT_STRING = 0x03;
+    private static final int OBJECT_IDENTIFIER = 0x06;
+    private static final int UTF8_STRING = 0x0c;
+    private static final int UTC_TIME = 0x17;
+    private static final int GENERALIZED_TIME = 0x18;
+    private static final int SEQUENCE = 0x30;
+    private static final int SET = 0x31;
+
+    private static final byte[] COMMON_NAME = HexFormat.of().parseHex("550403");
+    private static final byte[] ECDSA_WITH_SHA_256 = HexFormat.of().parseHex("2a8648ce3d040302");
+
+    private SelfSignedCertificate() {}
+
+    static X509Certificate of(KeyPair pair) throws GeneralSecurityException {
+        byte[] algorithm = der(SEQUENCE, der(OBJECT_IDENTIFIER, ECDSA_WITH_SHA_256));
+        byte[] name = der(
+                SEQUENCE,
+                der(SET, der(SEQUENCE, der(OBJECT_IDENTIFIER, COMMON_NAME), der(UTF8_STRING, ascii("coordination")))));
+        byte[] validity =
+                der(SEQUENCE, der(UTC_TIME, ascii("700101000000Z")), der(GENERALIZED_TIME, ascii("99991231235959Z")));
+        byte[] serialNumber = der(INTEGER, new byte[] {1});
+        byte[] content = der(
+                SEQUENCE,
+                serialNumber,
+                algorithm,
+                name,
+                validity,
+                name,
+                pair.getPublic().getEncoded());
+
+        Signature signature = Signature.getInstance("SHA256withECDSA");
+        signature.initSign(pair.getPrivate());
+        signature.update(content);
+        byte[] unusedBits = {0};
+        byte[] certificate = der(SEQUENCE, content, algorithm, der(BIT_STRING, unusedBits, signature.sign()));
+        return (X509Certificate)
+                CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(certificate));
+    }
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Tag, length and content. The content is shorter than 64 KiB. */
+    private static byte[] der(int tag, byte[]... parts) {
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        for (byte[] part : parts) {
+            content.writeBytes(part);
+        }
+        int length = content.size();
+        ByteArrayOutputStream value = new ByteArrayOutputStream();
+        value.write(tag);
+        if (length > 0xff) {
+            value.write(0x82);
+            value.write(length >> Byte.SIZE);
+        } else if (length > 0x7f) {
+            value.write(0x81);
+        }
+        value.write(length);
+        value.writeBytes(content.toByteArray());
+        return value.toByteArray();
+    }
+}

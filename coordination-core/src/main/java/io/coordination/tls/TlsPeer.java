@@ -1,0 +1,58 @@
+package io.coordination.tls;
+
+import java.security.GeneralSecurityException;
+import java.security.NoSuchAlgorithmException;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
+
+/** Opens TLS 1.3 sessions with one other process, whose key is pinned. Threads: any. */
+public final class TlsPeer {
+    private static final String PROTOCOL = "TLSv1.3";
+
+    private final SSLContext context;
+    private final String[] suites;
+    private final PinnedKey pinned;
+    private final @Nullable Supplier<SSLEngine> certificates;
+
+    TlsPeer(OwnCertificate own, PinnedKey pinned, @Nullable Supplier<SSLEngine> certificates)
+            throws GeneralSecurityException {
+        this.pinned = pinned;
+        this.certificates = certificates;
+        context = SSLContext.getInstance(PROTOCOL);
+        context.init(new KeyManager[] {own}, new TrustManager[] {pinned}, null);
+        // No session is resumed, and zero would mean no limit
+        context.getClientSessionContext().setSessionCacheSize(1);
+        context.getServerSessionContext().setSessionCacheSize(1);
+        // Not ChaCha20, which FIPS does not allow
+        suites = Stream.of("TLS_AES_256_GCM_SHA384", "TLS_AES_128_GCM_SHA256")
+                .filter(List.of(context.createSSLEngine().getSupportedCipherSuites())::contains)
+                .toArray(String[]::new);
+        if (suites.length == 0) {
+            throw new NoSuchAlgorithmException("There is no cipher suite of TLS 1.3 with AES-GCM.");
+        }
+    }
+
+    /** {@return a session for a connection that has checked the operator's certificates} */
+    public TlsSession open(TlsSession.Side side) throws SSLException {
+        return pinnedSession(side, null);
+    }
+
+    /** {@return a session for any other connection} If the operator has configured certificates, it runs inside a session with these. */
+    public TlsSession openWithCertificates(TlsSession.Side side) throws SSLException {
+        return pinnedSession(side, certificates == null ? null : new TlsSession(certificates.get(), side, null, null));
+    }
+
+    private TlsSession pinnedSession(TlsSession.Side side, @Nullable TlsSession outer) throws SSLException {
+        SSLEngine engine = context.createSSLEngine();
+        engine.setEnabledProtocols(new String[] {PROTOCOL});
+        engine.setEnabledCipherSuites(suites);
+        return new TlsSession(engine, side, pinned, outer);
+    }
+}

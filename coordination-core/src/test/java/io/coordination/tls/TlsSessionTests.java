@@ -1,0 +1,137 @@
+package io.coordination.tls;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.coordination.tls.TlsSession.Side;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.cert.X509Certificate;
+import java.util.SplittableRandom;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManager;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TlsSessionTests {
+    private final ProcessKey clientKey = new ProcessKey();
+    private final ProcessKey serverKey = new ProcessKey();
+    private final ByteArrayOutputStream atClient = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream atServer = new ByteArrayOutputStream();
+    private TlsSession client = clientKey.towards(serverKey.fingerprint(), null).open(Side.CLIENT);
+    private TlsSession server = serverKey.towards(clientKey.fingerprint(), null).open(Side.SERVER);
+    private int pieceBytes = Integer.MAX_VALUE;
+
+    TlsSessionTests() throws GeneralSecurityException, SSLException {}
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 7, 5_000, Integer.MAX_VALUE})
+    void bytesArriveHoweverTheRecordsAreCut(int piece) throws SSLException {
+        pieceBytes = piece;
+        byte[] large = new byte[piece == 1 ? 2_000 : 70_000];
+        new SplittableRandom(piece).nextBytes(large);
+
+        client.write(ByteBuffer.wrap(large));
+        server.write(text("before the handshake"));
+        exchange();
+
+        assertThat(atServer.toByteArray()).isEqualTo(large);
+        assertThat(atClient).hasToString("before the handshake");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anotherKeyThanThePinnedOneGetsNoByteInOrOut(Side stranger) throws Exception {
+        if (stranger == Side.CLIENT) {
+            client = new ProcessKey().towards(serverKey.fingerprint(), null).open(stranger);
+        } else {
+            server = new ProcessKey().towards(clientKey.fingerprint(), null).open(stranger);
+        }
+        client.write(text("of the client"));
+        server.write(text("of the server"));
+
+        assertThatExceptionOfType(SSLException.class).isThrownBy(this::exchange).withMessageContaining("registered");
+        assertThat(atClient.size() + atServer.size()).isZero();
+    }
+
+    @Test
+    void aClientWithoutCertificateOrWithAnOlderProtocolIsRefused() throws Exception {
+        SSLContext anonymous = SSLContext.getInstance("TLS");
+        anonymous.init(new KeyManager[0], new TrustManager[] {new PinnedKey(serverKey.fingerprint())}, null);
+        for (String protocol : new String[] {"TLSv1.3", "TLSv1.2"}) {
+            SSLEngine engine = anonymous.createSSLEngine();
+            engine.setEnabledProtocols(new String[] {protocol});
+            client = new TlsSession(engine, Side.CLIENT, null, null);
+            server = serverKey.towards(clientKey.fingerprint(), null).open(Side.SERVER);
+
+            assertThatExceptionOfType(SSLException.class)
+                    .isThrownBy(this::exchange)
+                    .withMessageMatching(protocol.equals("TLSv1.2") ? "(?is).*protocol.*" : "(?is).*certificate.*");
+            assertThat(server.isEstablished()).isFalse();
+        }
+    }
+
+    @Test
+    void bothEndsUpdateTheirKeysWhileBytesAreUnderWay() throws SSLException {
+        exchange();
+        server.write(text("old "));
+        ByteBuffer underWay = copy(server.drain());
+
+        client.updateKeys();
+        pass(client, server, atServer);
+        ByteBuffer answer = copy(server.drain());
+        assertThat(answer.remaining()).as("the server's own update").isPositive();
+        atClient.writeBytes(copy(client.read(underWay)).array());
+        assertThat(client.read(answer).remaining()).isZero();
+        server.write(text("new"));
+        client.write(text("new"));
+        exchange();
+
+        assertThat(atClient).hasToString("old new");
+        assertThat(atServer).hasToString("new");
+    }
+
+    @Test
+    void aCertificateIsValidAndSignedByItsKey() throws GeneralSecurityException {
+        KeyPair pair = KeyPairGenerator.getInstance("EC").generateKeyPair();
+
+        X509Certificate certificate = SelfSignedCertificate.of(pair);
+
+        certificate.checkValidity();
+        certificate.verify(pair.getPublic());
+        assertThat(certificate.getPublicKey()).isEqualTo(pair.getPublic());
+    }
+
+    private void exchange() throws SSLException {
+        for (int round = 0; round < 4; round++) {
+            pass(client, server, atServer);
+            pass(server, client, atClient);
+        }
+    }
+
+    private void pass(TlsSession from, TlsSession to, ByteArrayOutputStream arrived) throws SSLException {
+        ByteBuffer records = from.drain();
+        while (records.hasRemaining()) {
+            byte[] piece = new byte[Math.min(pieceBytes, records.remaining())];
+            records.get(piece);
+            arrived.writeBytes(copy(to.read(ByteBuffer.wrap(piece))).array());
+        }
+    }
+
+    private static ByteBuffer copy(ByteBuffer bytes) {
+        return ByteBuffer.allocate(bytes.remaining()).put(bytes).flip();
+    }
+
+    private static ByteBuffer text(String text) {
+        return ByteBuffer.wrap(text.getBytes(UTF_8));
+    }
+}
