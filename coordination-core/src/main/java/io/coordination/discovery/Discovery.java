@@ -77,7 +77,7 @@ public final class Discovery {
         this(self, cluster, registry, mailbox, direct, LinkSecurity.DEFAULT, time, scheduler, workers);
     }
 
-    /** The scheduler has the scale of {@code time}. The workers may block, and need three threads. */
+    /** The scheduler has the scale of {@code time}. The workers may block, and need four threads. */
     public Discovery(
             ProcessId self,
             String cluster,

@@ -7,6 +7,7 @@ import io.coordination.channel.FrameBytes;
 import io.coordination.channel.MalformedMessageException;
 import io.coordination.channel.Pipe;
 import io.coordination.channel.Transport;
+import io.coordination.runtime.EffectQueue;
 import io.coordination.runtime.Stepper;
 import io.coordination.time.Alarm;
 import io.coordination.time.Scheduler;
@@ -35,7 +36,8 @@ import org.slf4j.LoggerFactory;
  * Adds pipes through the store to a transport. A pipe numbers its packets, and breaks if one is lost: links treat it like a socket.
  * A polled mailbox is read only while there is such a pipe.
  *
- * <p>No packet is authenticated here, so all that packets can make this process keep is bounded.
+ * <p>No packet is authenticated here, so all that packets can make this process keep is bounded. Listeners run on a worker, as a handshake
+ * must not hold up the timer or the thread that also receives wake-ups.
  */
 final class StoreTransport implements Transport {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
@@ -46,7 +48,7 @@ final class StoreTransport implements Transport {
     /** A write is cut into groups of frames. The receiver keeps the packets of a group until it is complete. */
     private static final int GROUP_BYTES = 20 << 10;
 
-    /** For the incomplete groups of all pipes. Each of 128 copies may have one. */
+    /** For the packets of all pipes that no listener has taken yet. Each of 128 copies may have an incomplete group. */
     static final int MAXIMUM_KEPT_BYTES = 4 << 20;
 
     /** Pipes that others have opened, and that no link has accepted yet. */
@@ -54,6 +56,9 @@ final class StoreTransport implements Transport {
 
     /** While more packets wait for the store, no pipe of another process is opened: its refusal would wait too. */
     static final int MAXIMUM_WAITING_PACKETS = 1_024;
+
+    /** A packet counts this beside its bytes. */
+    private static final int PACKET_OVERHEAD = 128;
 
     private static final int LONGEST_PACKET = 8_000;
     private static final int MOST_PIPES = 4 * Roster.MOST;
@@ -76,11 +81,17 @@ final class StoreTransport implements Transport {
     private final Map<String, StorePipe> pipes = new LinkedHashMap<>();
     private final List<Mailbox.Packet> outgoing = new ArrayList<>();
     private final List<Runnable> whenSent = new ArrayList<>();
+    private final List<Event> events = new ArrayList<>();
     private boolean isSending;
+    private boolean isTelling;
     private boolean isClosed;
     private long pollAt;
     private long dialed;
     private int keptBytes;
+    private int unaccepted;
+
+    /** A call of a listener, and the step that frees its part of the bounds afterwards. */
+    private record Event(Runnable tell, Runnable free) {}
 
     /** @param refusals is told the reason and the sender if a pipe is not opened */
     StoreTransport(
@@ -115,7 +126,7 @@ final class StoreTransport implements Transport {
     private void open(String name, String other, Pipe.Listener listener) {
         StorePipe pipe = new StorePipe(name, other, listener);
         pipes.put(name, pipe);
-        stepper.afterwards(() -> listener.opened(pipe));
+        events.add(new Event(() -> listener.opened(pipe), () -> {}));
     }
 
     /** Each link closes its pipe itself, after its farewell. */
@@ -146,28 +157,32 @@ final class StoreTransport implements Transport {
         String from = packet.group(1);
         String name = packet.group(2);
         long number = Long.parseLong(packet.group(3));
-        stepper.act(now -> {
-            boolean isFirst = number == 0 && name.startsWith(from) && !from.equals(mailbox.address());
+        boolean isFirst = number == 0 && name.startsWith(from) && !from.equals(mailbox.address());
+        boolean isRefused = stepper.take(now -> {
             if (isFirst && !pipes.containsKey(name) && !isClosed) {
-                accept(name, from, acceptor);
+                if (isFull()) {
+                    return true;
+                }
+                unaccepted++;
+                open(name, from, acceptor.accept());
             }
             StorePipe pipe = pipes.get(name);
             if (pipe != null) {
                 pipe.received(number, packet.group(4), packet.group(5));
             }
+            return false;
         });
+        if (isRefused) {
+            refusals.accept(
+                    "too many links through the store are being opened. A copy will try again.",
+                    Contact.STORE + ":" + from);
+        }
     }
 
-    private void accept(String name, String from, Acceptor acceptor) {
-        long unaccepted =
-                pipes.values().stream().filter(StorePipe::awaitsAcceptance).count();
-        if (unaccepted < MAXIMUM_UNACCEPTED && pipes.size() < MOST_PIPES && outgoing.size() < MAXIMUM_WAITING_PACKETS) {
-            open(name, from, acceptor.accept());
-        } else {
-            stepper.afterwards(() -> refusals.accept(
-                    "too many links through the store are being opened. A copy will try again.",
-                    Contact.STORE + ":" + from));
-        }
+    private boolean isFull() {
+        return unaccepted >= MAXIMUM_UNACCEPTED
+                || pipes.size() >= MOST_PIPES
+                || outgoing.size() >= MAXIMUM_WAITING_PACKETS;
     }
 
     private long settle(long now) {
@@ -178,6 +193,12 @@ final class StoreTransport implements Transport {
             outgoing.clear();
             whenSent.clear();
             stepper.afterwards(() -> workers.execute(() -> send(packets, done)));
+        }
+        if (!isTelling && !events.isEmpty()) {
+            isTelling = true;
+            List<Event> due = List.copyOf(events);
+            events.clear();
+            stepper.afterwards(() -> workers.execute(() -> tell(due)));
         }
         if (pipes.isEmpty() || isClosed) {
             return Alarm.NEVER;
@@ -203,6 +224,17 @@ final class StoreTransport implements Transport {
         }
     }
 
+    private void tell(List<Event> due) {
+        // It logs a call that fails, and goes on
+        EffectQueue calls = new EffectQueue();
+        due.forEach(event -> calls.add(event.tell()));
+        calls.run();
+        stepper.act(now -> {
+            due.forEach(event -> event.free().run());
+            isTelling = false;
+        });
+    }
+
     private void poll() {
         try {
             if (!mailbox.poll()) {
@@ -223,8 +255,9 @@ final class StoreTransport implements Transport {
         private final String name;
         private final String other;
         private final Listener listener;
-        private ByteArrayOutputStream group = new ByteArrayOutputStream();
-        private boolean isAccepted;
+        private List<byte[]> group = new ArrayList<>();
+        private int groupBytes;
+        private boolean awaitsAcceptance;
         private boolean isRefused;
         private long sent;
         private long received;
@@ -233,6 +266,7 @@ final class StoreTransport implements Transport {
             this.name = name;
             this.other = other;
             this.listener = listener;
+            this.awaitsAcceptance = !name.startsWith(mailbox.address());
         }
 
         @Override
@@ -244,15 +278,18 @@ final class StoreTransport implements Transport {
             }
             stepper.act(now -> {
                 if (pipes.get(name) == this) {
-                    isAccepted = isAccepted || frames.stream().anyMatch(Frame.Accepted.class::isInstance);
+                    if (awaitsAcceptance && frames.stream().anyMatch(Frame.Accepted.class::isInstance)) {
+                        freeSlot();
+                    }
                     groups.forEach(this::addPackets);
                     whenSent.add(written);
                 }
             });
         }
 
-        boolean awaitsAcceptance() {
-            return !isAccepted && name.startsWith(other);
+        private void freeSlot() {
+            unaccepted -= awaitsAcceptance ? 1 : 0;
+            awaitsAcceptance = false;
         }
 
         private void addPackets(byte[] bytes) {
@@ -277,44 +314,55 @@ final class StoreTransport implements Transport {
             } else if (!isRefused) {
                 try {
                     keep(Base64.getDecoder().decode(data));
-                    if (kind.equals(LAST) && !isRefused) {
-                        byte[] bytes = takeGroup();
-                        List<Frame> frames = FrameBytes.read(bytes, 0, bytes.length);
-                        stepper.afterwards(() -> listener.received(frames));
-                    }
-                } catch (MalformedMessageException | IllegalArgumentException malformed) {
-                    refuse(Cause.MALFORMED, String.valueOf(malformed.getMessage()));
+                } catch (IllegalArgumentException noBase64) {
+                    refuse(Cause.MALFORMED, "a packet is not in base64.");
+                }
+                if (kind.equals(LAST) && !isRefused) {
+                    List<byte[]> parts = group;
+                    int bytes = groupBytes;
+                    group = new ArrayList<>();
+                    groupBytes = 0;
+                    events.add(new Event(() -> deliver(parts), () -> keptBytes -= bytes));
                 }
             }
         }
 
-        private void keep(byte[] bytes) {
-            group.writeBytes(bytes);
-            keptBytes += bytes.length;
-            if (group.size() > FrameBytes.LONGEST) {
+        private void keep(byte[] part) {
+            group.add(part);
+            groupBytes += part.length + PACKET_OVERHEAD;
+            keptBytes += part.length + PACKET_OVERHEAD;
+            if (groupBytes > FrameBytes.LONGEST) {
                 refuse(Cause.TOO_LARGE, "it sent more than " + FrameBytes.LONGEST + " bytes at once.");
-            } else if (keptBytes > MAXIMUM_KEPT_BYTES) {
-                Collections.max(pipes.values(), Comparator.comparingInt(pipe -> pipe.group.size()))
+            }
+            while (keptBytes > MAXIMUM_KEPT_BYTES) {
+                Collections.max(pipes.values(), Comparator.comparingInt(pipe -> pipe.groupBytes))
                         .refuse(
                                 Cause.TOO_LARGE,
-                                "incomplete messages from the store have more than " + MAXIMUM_KEPT_BYTES
-                                        + " bytes, and its own is the largest.");
+                                "more than " + MAXIMUM_KEPT_BYTES + " bytes from the store wait to be read.");
             }
         }
 
-        private byte[] takeGroup() {
-            byte[] bytes = group.toByteArray();
-            keptBytes -= bytes.length;
-            // A stream that is only reset would keep its array
-            group = new ByteArrayOutputStream();
-            return bytes;
+        private void deliver(List<byte[]> parts) {
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            parts.forEach(bytes::writeBytes);
+            try {
+                listener.received(FrameBytes.read(bytes.toByteArray(), 0, bytes.size()));
+            } catch (MalformedMessageException malformed) {
+                listener.malformed(Cause.MALFORMED, String.valueOf(malformed.getMessage()));
+            }
         }
 
         /** Reads nothing more. The link says why, and closes the pipe. */
         private void refuse(Cause cause, String reason) {
             isRefused = true;
-            takeGroup();
-            stepper.afterwards(() -> listener.malformed(cause, reason));
+            dropGroup();
+            events.add(new Event(() -> listener.malformed(cause, reason), () -> {}));
+        }
+
+        private void dropGroup() {
+            keptBytes -= groupBytes;
+            group = new ArrayList<>();
+            groupBytes = 0;
         }
 
         @Override
@@ -331,8 +379,8 @@ final class StoreTransport implements Transport {
 
         private void drop(String reason) {
             pipes.remove(name);
-            takeGroup();
-            stepper.afterwards(() -> listener.closed(reason));
+            dropGroup();
+            events.add(new Event(() -> listener.closed(reason), this::freeSlot));
         }
 
         @Override

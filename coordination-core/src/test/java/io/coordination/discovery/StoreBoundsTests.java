@@ -2,17 +2,22 @@ package io.coordination.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coordination.channel.Body;
 import io.coordination.channel.Cause;
+import io.coordination.channel.Destination;
 import io.coordination.channel.Frame;
+import io.coordination.channel.FrameBytes;
 import io.coordination.channel.Pipe;
 import io.coordination.channel.Transport;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.SystemTimeSource;
 import java.net.URI;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -22,7 +27,9 @@ import org.junit.jupiter.api.Test;
 /** Packets of processes that have not proved who they are. */
 class StoreBoundsTests {
     private static final String HERE = "f".repeat(32);
-    private static final String FULL = Base64.getEncoder().encodeToString(new byte[5_700]);
+    private static final String FULL = Base64.getEncoder()
+            .encodeToString(
+                    FrameBytes.write(List.of(new Frame.Message(0, new Destination("tls"), Body.of(new byte[5_692])))));
 
     private final SystemTimeSource time = new SystemTimeSource();
     private final SystemScheduler scheduler = new SystemScheduler(time);
@@ -30,9 +37,9 @@ class StoreBoundsTests {
     private final List<String> refusals = new ArrayList<>();
     private final Store store = new Store();
 
-    /** Its workers never run, like those of a store that does not answer. */
+    private final Queue<Runnable> tasks = new ArrayDeque<>();
     private final StoreTransport transport =
-            new StoreTransport(store, store, (reason, remote) -> refusals.add(remote), time, scheduler, task -> {});
+            new StoreTransport(store, store, (reason, remote) -> refusals.add(remote), time, scheduler, tasks::add);
 
     @BeforeEach
     void listen() {
@@ -60,7 +67,7 @@ class StoreBoundsTests {
     @Test
     void theLargestIncompleteMessageGivesWayAndItsBytesAreFreed() {
         int pipes = 16;
-        int packetsOfEach = StoreTransport.MAXIMUM_KEPT_BYTES / 5_700 / pipes;
+        int packetsOfEach = StoreTransport.MAXIMUM_KEPT_BYTES / 5_900 / pipes;
         for (int pipe = 0; pipe < pipes; pipe++) {
             for (int number = 0; number < packetsOfEach; number++) {
                 send(pipe, number, "more", FULL);
@@ -79,10 +86,12 @@ class StoreBoundsTests {
 
     @Test
     void refusalsDoNotPileUpWhileTheStoreIsSlow() {
-        IntStream.range(0, 5_000).forEach(pipe -> send(pipe, 0, "last", "no base64"));
+        store.duringFirstSend = () -> IntStream.range(1, 5_000).forEach(pipe -> send(pipe, 0, "last", "no base64"));
+
+        send(0, 0, "last", "no base64");
 
         assertThat(ends)
-                .hasSizeBetween(1, StoreTransport.MAXIMUM_WAITING_PACKETS + 1)
+                .hasSize(StoreTransport.MAXIMUM_WAITING_PACKETS + 1)
                 .allMatch(end -> end.cause == Cause.MALFORMED);
     }
 
@@ -96,7 +105,37 @@ class StoreBoundsTests {
         assertThat(ends.get(0).cause).isEqualTo(Cause.MALFORMED);
     }
 
+    @Test
+    void packetsThatWaitForABusyListenerCountToo() {
+        for (int pipe = 0; pipe < 100; pipe++) {
+            for (int number = 0; number < 100; number++) {
+                arrive(pipe, number, "last", FULL);
+            }
+            arrive(pipe, 100, "close", "");
+        }
+        work();
+
+        assertThat(ends).hasSize(StoreTransport.MAXIMUM_UNACCEPTED);
+        assertThat(ends.stream().mapToInt(end -> end.groups).sum())
+                .isBetween(100, StoreTransport.MAXIMUM_KEPT_BYTES / 5_700);
+        send(100, 0, "last", FULL);
+        assertThat(ends.get(StoreTransport.MAXIMUM_UNACCEPTED).groups)
+                .as("after the listeners have caught up")
+                .isOne();
+    }
+
     private void send(int pipe, int number, String kind, String data) {
+        arrive(pipe, number, kind, data);
+        work();
+    }
+
+    private void work() {
+        while (!tasks.isEmpty()) {
+            tasks.remove().run();
+        }
+    }
+
+    private void arrive(int pipe, int number, String kind, String data) {
         String from = "%032x".formatted(pipe);
         store.receiver.accept(String.join(" ", from, from + 1, Integer.toString(number), kind, data));
     }
@@ -104,6 +143,7 @@ class StoreBoundsTests {
     private final class End implements Pipe.Listener {
         private Pipe pipe;
         private Cause cause;
+        private int groups;
 
         @Override
         public void opened(Pipe opened) {
@@ -112,7 +152,9 @@ class StoreBoundsTests {
         }
 
         @Override
-        public void received(Frame frame) {}
+        public void received(Frame frame) {
+            groups++;
+        }
 
         @Override
         public void malformed(Cause refused, String reason) {
@@ -127,6 +169,7 @@ class StoreBoundsTests {
     /** A mailbox, and no direct links. */
     private static final class Store implements Mailbox, Transport {
         private Consumer<String> receiver;
+        private Runnable duringFirstSend = () -> {};
 
         @Override
         public String address() {
@@ -139,7 +182,11 @@ class StoreBoundsTests {
         }
 
         @Override
-        public void send(List<Packet> packets) {}
+        public void send(List<Packet> packets) {
+            Runnable meanwhile = duringFirstSend;
+            duringFirstSend = () -> {};
+            meanwhile.run();
+        }
 
         @Override
         public void listen(Acceptor acceptor) {}

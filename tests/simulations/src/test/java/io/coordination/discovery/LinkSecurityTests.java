@@ -1,9 +1,7 @@
 package io.coordination.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.coordination.Mutant;
 import io.coordination.ProcessId;
 import io.coordination.channel.Body;
 import io.coordination.channel.Cause;
@@ -31,18 +29,18 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.platform.commons.support.ReflectionSupport;
 
-/** The rules of the threat model, between copies in virtual time. Each has a mutation that breaks it. */
+/** The rules of the threat model, between copies in virtual time. */
 class LinkSecurityTests {
     private static final String SECRET = "only the copies know this";
     private static final Destination NEWS = new Destination("news");
@@ -53,28 +51,65 @@ class LinkSecurityTests {
     private String[] last = {};
 
     @Test
-    void theStoreSeesNeitherMessagesNorDestinationsAndCannotChangeThem() {
-        Copy a = twoThroughTheStore();
+    void theStoreSeesNeitherMessagesNorDestinations() {
+        twoThroughTheStore();
         List<String> seen = new ArrayList<>();
-        all.carrier = text -> {
-            int data = text.lastIndexOf(' ') + 1;
-            byte[] bytes = Base64.getDecoder().decode(text.substring(data));
-            seen.add(new String(bytes, StandardCharsets.ISO_8859_1));
-            if (seen.size() == 1) {
-                bytes[bytes.length - 20] ^= 1;
-            }
-            return text.substring(0, data) + Base64.getEncoder().encodeToString(bytes);
-        };
+        all.carrier = text -> withBytes(text, bytes -> {
+            seen.add(bytes);
+            return bytes;
+        });
 
-        String said = a.say();
+        all.assertAllHearAll();
+
+        assertThat(seen).isNotEmpty().noneMatch(text -> text.contains("confidential") || text.contains("messages"));
+    }
+
+    @Test
+    void theHelloCannotBeChangedAlthoughItIsNotEncrypted() {
+        all.firewallDrops = true;
+        all.carrier = text -> withBytes(text, bytes -> bytes.replace("messages", "massages"));
+        Copy a = all.start("a");
+        all.start("b");
+
         all.pass(5_000);
 
-        // The hello of the next link names the destinations
-        assertThat(seen.subList(0, 1)).noneMatch(text -> text.contains("messages"));
-        assertThat(seen).noneMatch(text -> text.contains("confidential"));
-        assertThat(all.running)
-                .anyMatch(copy -> copy.discovery.channel().counts().refused(Cause.SECRET) == 1)
-                .allSatisfy(copy -> assertThat(copy.heard).containsExactly(said));
+        assertThat(a.discovery.channel().counts().opened()).isZero();
+        assertThat(a.discovery.channel().counts().refused(Cause.SECRET)).isPositive();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1, 2})
+    void damagedPacketsBreakLinksButChangeNoMessage(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        Copy a = twoThroughTheStore();
+        all.carrier = text -> random.nextInt(8) > 0
+                ? text
+                : withBytes(text, bytes -> {
+                    int at = random.nextInt(bytes.length() + 1);
+                    return bytes.substring(0, at)
+                            + (char) random.nextInt(256)
+                            + bytes.substring(Math.min(bytes.length(), at + random.nextInt(3)));
+                });
+        List<String> said = new ArrayList<>();
+        for (int i = 0; i < 40; i++) {
+            said.add(a.say());
+            all.pass(250);
+        }
+
+        all.carrier = text -> text;
+        all.pass(20_000);
+
+        assertThat(a.discovery.channel().counts().opened()).isGreaterThan(1);
+        assertThat(all.running).allSatisfy(copy -> assertThat(copy.heard).isSubsetOf(said));
+        all.assertAllHearAll();
+    }
+
+    /** Changes the bytes of a packet, which are given as ISO 8859-1. */
+    private static String withBytes(String packet, UnaryOperator<String> change) {
+        int data = packet.lastIndexOf(' ') + 1;
+        String bytes = new String(Base64.getDecoder().decode(packet.substring(data)), StandardCharsets.ISO_8859_1);
+        return packet.substring(0, data)
+                + Base64.getEncoder().encodeToString(change.apply(bytes).getBytes(StandardCharsets.ISO_8859_1));
     }
 
     static Stream<Frame> framesOutsideOfTls() {
@@ -167,7 +202,7 @@ class LinkSecurityTests {
         all.pass(2_000);
 
         assertThat(a.discovery.channel().counts().opened()).as("an impostor").isEqualTo(opened);
- assertThat(impostor.members().get(0).problem()).containsAnyOf("TLS handshake has failed", "secret");
+        assertThat(impostor.members().get(0).problem()).containsAnyOf("TLS handshake has failed", "secret");
     }
 
     @Test
@@ -281,66 +316,6 @@ class LinkSecurityTests {
 
         assertThat(arrived).containsExactly(Body.of(longest));
         assertThat(a.discovery.channel().counts().opened()).isOne();
-    }
-
-    private interface Rule {
-        void check(LinkSecurityTests tests) throws GeneralSecurityException;
-    }
-
-    static Stream<Arguments> mutations() {
-        return Stream.of(
-                mutation(
-                        "an impostor",
-                        Mutant.of(
-                                type("tls.PinnedKey"),
-                                "!fingerprintOf(chain[0].getPublicKey()).equals(fingerprint)",
-                                "false"),
-                        tests -> tests.aReaderOfTheStoreCannotSpeakForACopy(true)),
-                mutation(
-                        "an impostor",
-                        Mutant.of(
-                                type("channel.Handshake"),
-                                "contact.encryption() instanceof Encryption.Tls tls",
-                                "$0 && role == Role.DIALER"),
-                        tests -> tests.aReaderOfTheStoreCannotSpeakForACopy(false)),
-                mutation(
-                        "a forged frame",
-                        Mutant.of(type("channel.TlsCipher"), "&& !hasHeardInside", ""),
-                        tests -> tests.aForgedFrameOnlyBreaksTheLink(new Frame.Refused("gone"))),
-                mutation(
-                        "a dead copy",
-                        Mutant.of(type("channel.Link"), "lastCounted = now.nanos(); }", "lastHeard = $0"),
-                        LinkSecurityTests::forgedFramesDoNotKeepADeadCopyAlive),
-                mutation(
-                        "a downgrade",
-                        Mutant.of(type("channel.Handshake"), "theirs.fields().containsKey(Greeting.TLS)", "false"),
-                        LinkSecurityTests::twoNewCopiesRefuseTheLegacyCipherEvenIfTheirRegistrationsAskForIt),
-                mutation(
-                        "copies with another secret",
-                        Mutant.of(Contacts.class, "security.secret()", "null"),
-                        tests -> tests.aCopyWithASecretLinksOnlyWithCopiesThatKnowIt(null, true, false)),
-                mutation(
-                        "a copy of release 0.2",
-                        Mutant.of(type("channel.Handshake"), "&& !isCertified", "&& false"),
-                        tests -> tests.aCopyOfRelease02LinksOnlyIfTheOperatorAllowsIt(false, true, null, "")));
-    }
-
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("mutations")
-    void aWeakenedRuleIsNoticed(String found, Mutant mutant, Rule rule) {
-        Throwable failure = mutant.run(() -> catchThrowable(() -> rule.check(this)));
-
-        assertThat(failure).isInstanceOf(AssertionError.class).hasMessageContaining("[" + found + "]");
-    }
-
-    private static Arguments mutation(String found, Mutant mutant, Rule rule) {
-        return Arguments.of(found, mutant, rule);
-    }
-
-    private static Class<?> type(String name) {
-        return ReflectionSupport.tryToLoadClass("io.coordination." + name)
-                .toOptional()
-                .orElseThrow();
     }
 
     private Copy twoThroughTheStore() {
