@@ -1,5 +1,6 @@
 package io.coordination.discovery;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import io.coordination.Mutant;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Each rule of the threat model, weakened. */
+@Tag("mutations")
 class LinkSecurityMutationTests {
 
     private interface Rule {
