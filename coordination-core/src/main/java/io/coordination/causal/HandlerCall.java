@@ -4,6 +4,7 @@ import io.coordination.causal.MessageObserver.DropReason;
 import io.coordination.causal.SyncMessage.Published;
 import io.coordination.channel.Body;
 import io.coordination.runtime.Observers;
+import io.coordination.runtime.RunningListener;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
 import java.util.function.Predicate;
@@ -82,6 +83,7 @@ record HandlerCall(
     private <T> @Nullable Throwable handle(Subscriber<T> subscriber, ReceivedMessage<T> message, MessageId lasting) {
         Inbox inbox = subscriber.options().inbox();
         HANDLING.set(true);
+        new RunningListener(subscriber.name(), lasting).enter();
 
         try {
             if (inbox == null) {
@@ -94,6 +96,7 @@ record HandlerCall(
         } catch (Throwable failure) {
             return failure;
         } finally {
+            RunningListener.leave();
             HANDLING.set(false);
         }
     }

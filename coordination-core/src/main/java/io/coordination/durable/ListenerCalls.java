@@ -7,6 +7,7 @@ import io.coordination.causal.Subscriber;
 import io.coordination.causal.VectorClock;
 import io.coordination.channel.Body;
 import io.coordination.runtime.RunningBody;
+import io.coordination.runtime.RunningListener;
 import io.coordination.time.Scheduler.Scheduled;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
@@ -82,9 +83,13 @@ final class ListenerCalls<T> {
         running.add(body);
         Scheduled timeout = context.scheduler()
                 .at(context.time().nanos() + subscriber.options().timeout().toNanos(), body::interrupt);
+        if (!(subscriber.handler() instanceof OncePerApplication)) {
+            new RunningListener(subscriber.name(), message.id()).enter();
+        }
         try {
             subscriber.handler().handle(message);
         } finally {
+            RunningListener.leave();
             timeout.cancel();
             body.leave();
             running.remove(body);
