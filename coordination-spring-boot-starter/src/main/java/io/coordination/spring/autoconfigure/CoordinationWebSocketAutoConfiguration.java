@@ -1,6 +1,7 @@
 package io.coordination.spring.autoconfigure;
 
 import io.coordination.channel.Channel;
+import io.coordination.spring.websocket.BrokerShutdown;
 import io.coordination.spring.websocket.SpanningBroker;
 import io.coordination.spring.websocket.SpanningUserRegistry;
 import java.util.List;
@@ -23,7 +24,6 @@ import org.springframework.messaging.simp.broker.AbstractBrokerMessageHandler;
 import org.springframework.messaging.simp.broker.SimpleBrokerMessageHandler;
 import org.springframework.messaging.simp.user.SimpUserRegistry;
 import org.springframework.web.socket.messaging.AbstractSubProtocolEvent;
-import org.springframework.web.socket.messaging.SubProtocolWebSocketHandler;
 
 /** The simple broker of the application on all instances, with {@code coordination.websocket.span-instances}. */
 @AutoConfiguration(after = CoordinationAutoConfiguration.class)
@@ -48,15 +48,27 @@ public final class CoordinationWebSocketAutoConfiguration {
         };
     }
 
-    /** Spring ends the sessions of browsers after the links have closed. Frames that announce this would reach no other instance. */
+    /** The start waits after messages have started: publishers of other instances wait for a linked instance that does not answer them. */
     @Bean
-    CoordinationLifecycle coordinationBrowserLifecycle(ApplicationContext context) {
-        return new CoordinationLifecycle(Phases.BROWSERS, context).onClose(() -> {
-            context.getBeansOfType(SubProtocolWebSocketHandler.class, false, false).values().stream()
-                    .filter(SubProtocolWebSocketHandler::isRunning)
-                    .forEach(SubProtocolWebSocketHandler::stop);
-            return CompletableFuture.completedFuture(null);
-        });
+    CoordinationLifecycle coordinationBrowserLifecycle(
+            ObjectProvider<SpanningBroker> broker, ApplicationContext context) {
+        return new CoordinationLifecycle(Phases.BROWSERS, context)
+                .onFirstStart(() -> broker.ifAvailable(SpanningBroker::awaitSubscriptions))
+                .onClose(() -> {
+                    new BrokerShutdown(context).closeSessions();
+                    return CompletableFuture.completedFuture(null);
+                });
+    }
+
+    @Bean
+    CoordinationLifecycle coordinationFrameLifecycle(
+            ObjectProvider<SpanningBroker> broker, ObjectProvider<Channel> channels, ApplicationContext context) {
+        return new CoordinationLifecycle(Phases.FRAMES, context)
+                .onFirstStart(() -> broker.ifAvailable(SpanningBroker::expectSubscriptions))
+                .onClose(() -> {
+                    channels.ifUnique(new BrokerShutdown(context)::flush);
+                    return CompletableFuture.completedFuture(null);
+                });
     }
 
     @Bean(SpanningBroker.BEAN_NAME)

@@ -20,6 +20,8 @@ final class Phases {
     static final int MESSAGES = OPERATIONS - 256;
     /** Connections listen before messages start: then the synchronizer hands over what others have said before. */
     static final int CONNECTIONS_START = OPERATIONS - 257;
+    /** Everything above may send frames to browsers. Before the locks, as the short timeout for the store counts from their end. */
+    static final int FRAMES = OPERATIONS - 384;
     /** Leases are given back while there are links. */
     static final int LOCKS = OPERATIONS - 512;
 

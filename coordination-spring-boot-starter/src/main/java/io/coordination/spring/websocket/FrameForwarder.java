@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.messaging.Message;
 import org.springframework.messaging.MessageHandler;
 import org.springframework.messaging.MessageHeaders;
 
@@ -32,6 +33,7 @@ final class FrameForwarder {
     final LongAdder sent = new LongAdder();
     final LongAdder received = new LongAdder();
     final LongAdder dropped = new LongAdder();
+    final DuplicateWarnings duplicates = new DuplicateWarnings();
     private final Channel channel;
     private final MessageHandler broker;
     private final SerialQueue queue = new SerialQueue("coordination-browsers");
@@ -117,8 +119,10 @@ final class FrameForwarder {
             bytes = all.toByteArray();
         }
         received.increment();
+        Message<byte[]> frame = BrokerFrame.read(bytes);
+        duplicates.check(frame.getHeaders(), from);
         // Not through the channel of the broker, where it would be forwarded again
-        broker.handleMessage(BrokerFrame.read(bytes));
+        broker.handleMessage(frame);
     }
 
     private void drop(String why) {

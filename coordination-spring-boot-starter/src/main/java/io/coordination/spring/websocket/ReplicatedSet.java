@@ -24,6 +24,8 @@ final class ReplicatedSet {
 
     static final int MOST_FACTS = 500_000;
     private static final int MOST_WORDS = 4;
+
+    /** A batch is cut only after it has more bytes. So a shorter one tells the receiver that no changes wait. */
     private static final int BATCH_BYTES = 32 << 10;
 
     /** In place of the number of a batch: asks for all facts. */
@@ -43,9 +45,17 @@ final class ReplicatedSet {
         final Set<List<String>> unsent = new LinkedHashSet<>();
 
         final Set<List<String>> facts = new HashSet<>();
+
+        /** Its earlier facts that have not come again since it began again. They stay until all have come, so that no frame misses them. */
+        final Set<List<String>> unconfirmed = new HashSet<>();
+
         long nextOut;
         long nextIn;
         boolean hasAsked;
+        boolean hasSentAll;
+
+        /** Whether the last batch for it was full, so that a shorter one must follow. */
+        boolean expectsMore;
 
         /** Whether the next batch replaces all earlier ones. */
         boolean beginsAgain;
@@ -111,7 +121,7 @@ final class ReplicatedSet {
     void flush() {
         others.forEach((process, other) -> {
             boolean hasRoom = true;
-            while (hasRoom && (!other.unsent.isEmpty() || other.beginsAgain)) {
+            while (hasRoom && (!other.unsent.isEmpty() || other.beginsAgain || other.expectsMore)) {
                 hasRoom = send(process, other);
             }
         });
@@ -140,10 +150,12 @@ final class ReplicatedSet {
             to.octet(fact.size());
             fact.forEach(word -> to.bytes(word.getBytes(StandardCharsets.UTF_8)));
         }
-        boolean isTaken = outlet.send(process, to.body());
+        Body body = to.body();
+        boolean isTaken = outlet.send(process, body);
         if (isTaken) {
             batches = Math.max(batches, ++other.nextOut);
             other.beginsAgain = false;
+            other.expectsMore = body.length() > BATCH_BYTES;
             batch.forEach(other.unsent::remove);
         }
         return isTaken;
@@ -162,23 +174,51 @@ final class ReplicatedSet {
         }
         boolean replaces = batch.choice(1) == 1;
         if (replaces || number == other.nextIn) {
-            // Facts that come again are not removed in between, so that no frame misses them
-            Set<List<String>> removed = replaces ? new HashSet<>(other.facts) : new HashSet<>();
-            read(from, other, batch, removed);
-            removed.stream().filter(other.facts::remove).forEach(fact -> outlet.removed(from, fact));
+            if (replaces) {
+                other.unconfirmed.addAll(other.facts);
+            }
+            read(from, other, batch);
+            if (body.length() <= BATCH_BYTES) {
+                other.unconfirmed.forEach(fact -> forget(from, other, fact));
+                other.unconfirmed.clear();
+                other.hasSentAll = true;
+            }
             other.nextIn = number + 1;
         } else {
             other.nextIn = 0;
-            if (!other.hasAsked) {
-                WireWriter request = new WireWriter();
-                request.signed(AGAIN);
-                other.hasAsked = outlet.send(from, request.body());
-            }
+            ask(from, other);
         }
     }
 
-    private void read(ProcessId from, Other other, WireReader batch, Set<List<String>> removed)
-            throws MalformedMessageException {
+    /** Whether all facts that a process had when it linked have arrived. */
+    boolean hasAllOf(ProcessId process) {
+        Other other = others.get(process);
+        return other != null && other.hasSentAll;
+    }
+
+    /** Asks a process for all facts, unless its batches arrive. */
+    void askIfSilent(ProcessId process) {
+        Other other = others.get(process);
+        if (other != null && other.nextIn == 0) {
+            ask(process, other);
+        }
+    }
+
+    private void ask(ProcessId process, Other other) {
+        if (!other.hasAsked) {
+            WireWriter request = new WireWriter();
+            request.signed(AGAIN);
+            other.hasAsked = outlet.send(process, request.body());
+        }
+    }
+
+    private void forget(ProcessId owner, Other other, List<String> fact) {
+        if (other.facts.remove(fact)) {
+            outlet.removed(owner, fact);
+        }
+    }
+
+    private void read(ProcessId from, Other other, WireReader batch) throws MalformedMessageException {
         while (batch.hasMore()) {
             boolean isAdded = batch.choice(1) == 1;
             String[] words = new String[batch.choice(MOST_WORDS)];
@@ -186,9 +226,10 @@ final class ReplicatedSet {
                 words[i] = batch.text(LONGEST_FACT);
             }
             List<String> fact = List.of(words);
+            other.unconfirmed.remove(fact);
             if (!isAdded) {
-                removed.add(fact);
-            } else if (!removed.remove(fact) && other.facts.add(fact)) {
+                forget(from, other, fact);
+            } else if (other.facts.add(fact)) {
                 outlet.added(from, fact);
             }
         }

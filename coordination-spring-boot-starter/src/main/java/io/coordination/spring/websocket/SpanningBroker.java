@@ -4,6 +4,7 @@ import io.coordination.ProcessId;
 import io.coordination.channel.Channel;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,9 +28,13 @@ public final class SpanningBroker implements ExecutorChannelInterceptor {
     /** Finds the bean without loading this class, which needs optional libraries. */
     public static final String BEAN_NAME = "coordinationSpanningBroker";
 
+    /** A link through the mailbox table takes up to 2 s until the other copy notices this one, and then a handshake. */
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
+
     private final SimpleBrokerMessageHandler broker;
     private final Subscriptions subscriptions;
     private final FrameForwarder frames;
+    private final SubscriptionWait subscriptionWait;
 
     /** Counts since the start: frames for other instances, and subscriptions that these were not told of. */
     public record Counts(long sent, long received, long dropped, long refusedSubscriptions) {}
@@ -44,6 +49,7 @@ public final class SpanningBroker implements ExecutorChannelInterceptor {
                         ? registry.getPathMatcher()
                         : new AntPathMatcher());
         this.frames = new FrameForwarder(channel, broker);
+        this.subscriptionWait = new SubscriptionWait(channel, subscriptions::hasAllOf, START_TIMEOUT);
     }
 
     /** To be called before the channel starts. */
@@ -54,9 +60,32 @@ public final class SpanningBroker implements ExecutorChannelInterceptor {
         ((InterceptableChannel) broker.getBrokerChannel()).addInterceptor(this);
     }
 
+    /** To be called after the channel has started. For up to 5 s from now, senders wait until the subscriptions of the other instances are known. */
+    public void expectSubscriptions() {
+        subscriptionWait.begin();
+    }
+
+    /** Blocks as a sender does after {@link #expectSubscriptions}. Logs a warning if the time runs out. */
+    public void awaitSubscriptions() {
+        subscriptionWait.await();
+    }
+
     /** {@return the counts since the start} */
     public Counts counts() {
         return new Counts(frames.sent.sum(), frames.received.sum(), frames.dropped.sum(), subscriptions.refused.sum());
+    }
+
+    @Override
+    public Message<?> preSend(Message<?> message, MessageChannel channel) {
+        MessageHeaders headers = message.getHeaders();
+        if (channel != broker.getBrokerChannel()
+                || SimpMessageHeaderAccessor.getMessageType(headers) != SimpMessageType.MESSAGE
+                || LocalBrowsers.isMarked(headers)) {
+            return message;
+        }
+        // Listeners and leaders send before the application is ready. Spring looks the user up only after this call.
+        subscriptionWait.await();
+        return DuplicateWarnings.withCause(message);
     }
 
     @Override
@@ -71,10 +100,7 @@ public final class SpanningBroker implements ExecutorChannelInterceptor {
         String session = SimpMessageHeaderAccessor.getSessionId(headers);
         String id = SimpMessageHeaderAccessor.getSubscriptionId(headers);
         if (type == SimpMessageType.MESSAGE && destination != null && message.getPayload() instanceof byte[] payload) {
-            List<ProcessId> to = subscriptions.remote.subscribersOf(destination);
-            if (!to.isEmpty()) {
-                frames.forward(to, payload, headers);
-            }
+            forward(destination, payload, headers);
         } else if (type == SimpMessageType.SUBSCRIBE && session != null && id != null && destination != null) {
             subscriptions.subscribed(session, id, destination);
         } else if (type == SimpMessageType.UNSUBSCRIBE && session != null && id != null) {
@@ -84,6 +110,18 @@ public final class SpanningBroker implements ExecutorChannelInterceptor {
         }
     }
 
+    private void forward(String destination, byte[] payload, MessageHeaders headers) {
+        if (LocalBrowsers.isMarked(headers)) {
+            return;
+        }
+        frames.duplicates.check(headers, null);
+        List<ProcessId> to = subscriptions.remote.subscribersOf(destination);
+        if (!to.isEmpty()) {
+            frames.forward(to, payload, headers);
+        }
+    }
+
+    /** A broker without prefixes may also ignore user destinations. Spring keeps that rule private, so the receiving broker applies it. */
     private boolean isForBroker(String destination) {
         Collection<String> prefixes = broker.getDestinationPrefixes();
         return prefixes.isEmpty() || prefixes.stream().anyMatch(destination::startsWith);

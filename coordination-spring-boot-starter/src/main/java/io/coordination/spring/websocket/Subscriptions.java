@@ -12,27 +12,33 @@ import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import org.springframework.util.PathMatcher;
 
 /** Tells other instances of the destinations and users here, and learns theirs. A fact of one word is a destination. */
 final class Subscriptions implements ReplicatedSet.Outlet {
-    private static final Destination DESTINATION = new Destination("browser-subscriptions");
+    static final Destination DESTINATION = new Destination("browser-subscriptions");
     private static final long BEAT = Duration.ofSeconds(2).toNanos();
+
+    /** The first batch is lost if a better link replaces the first one. The next beat would show that only later. */
+    private static final long FIRST_BATCH_TIMEOUT = Duration.ofMillis(500).toNanos();
 
     final RemoteDestinations remote;
     final LongAdder refused = new LongAdder();
     private final Channel channel;
     private final SpanningUserRegistry users;
     private final SerialQueue queue = new SerialQueue("coordination-subscriptions");
+    private final Set<ProcessId> complete = ConcurrentHashMap.newKeySet();
 
     // In the queue
     private final ReplicatedSet facts = new ReplicatedSet(this);
-    private final Map<String, Map<String, String>> destinationsBySession = new HashMap<>();
+    private final Map<String, Map<String, Set<String>>> destinationsBySession = new HashMap<>();
     private final Map<String, Integer> subscribers = new HashMap<>();
     private final Map<String, Set<List<String>>> factsBySession = new HashMap<>();
     private boolean willFlush;
@@ -51,9 +57,19 @@ final class Subscriptions implements ReplicatedSet.Outlet {
                 DESTINATION,
                 (from, body) -> queue.offer(from, body, (sender, batch) -> {
                     facts.received(sender, batch);
+                    if (facts.hasAllOf(sender)) {
+                        complete.add(sender);
+                    }
                     facts.flush();
                 }));
-        Channel.Subscription unused = channel.watch(member -> change(() -> update(member)));
+        Channel.Subscription unused = channel.watch(member -> {
+            change(() -> update(member));
+            ProcessId linked = member.linked();
+            if (linked != null) {
+                var unusedTimer = scheduler.at(
+                        time.nanos() + FIRST_BATCH_TIMEOUT, () -> queue.execute(() -> facts.askIfSilent(linked)));
+            }
+        });
         new Alarm(scheduler, () -> {
                     queue.execute(facts::beat);
                     return time.nanos() + BEAT;
@@ -61,12 +77,21 @@ final class Subscriptions implements ReplicatedSet.Outlet {
                 .ringNoLaterThan(time.nanos() + BEAT);
     }
 
+    /** Whether all destinations and users that a process had when it linked have arrived. */
+    boolean hasAllOf(ProcessId process) {
+        return complete.contains(process);
+    }
+
+    /**
+     * One id may have two destinations: a user destination, and Spring's translation of it. The broker keeps one of them, depending on
+     * its prefixes and on the order of its threads. Both are announced.
+     */
     void subscribed(String session, String id, String destination) {
         change(() -> {
             if (destinationsBySession
-                                    .computeIfAbsent(session, key -> new HashMap<>(4))
-                                    .putIfAbsent(id, destination)
-                            == null
+                            .computeIfAbsent(session, key -> new HashMap<>(4))
+                            .computeIfAbsent(id, key -> new HashSet<>(2))
+                            .add(destination)
                     && subscribers.merge(destination, 1, Integer::sum) == 1) {
                 add(List.of(destination));
             }
@@ -75,19 +100,19 @@ final class Subscriptions implements ReplicatedSet.Outlet {
 
     void unsubscribed(String session, String id) {
         change(() -> {
-            Map<String, String> destinations = destinationsBySession.get(session);
-            String destination = destinations == null ? null : destinations.remove(id);
-            if (destination != null) {
-                release(destination);
+            Map<String, Set<String>> byId = destinationsBySession.get(session);
+            Set<String> destinations = byId == null ? null : byId.remove(id);
+            if (destinations != null) {
+                destinations.forEach(this::release);
             }
         });
     }
 
     void disconnected(String session) {
         change(() -> {
-            Map<String, String> destinations = destinationsBySession.remove(session);
-            if (destinations != null) {
-                destinations.values().forEach(this::release);
+            Map<String, Set<String>> byId = destinationsBySession.remove(session);
+            if (byId != null) {
+                byId.values().forEach(destinations -> destinations.forEach(this::release));
             }
         });
     }
@@ -117,6 +142,7 @@ final class Subscriptions implements ReplicatedSet.Outlet {
         if (before != null
                 && (change.now().state() == MemberState.GONE
                         || !before.equals(change.now().process()))) {
+            complete.remove(before);
             facts.gone(before);
         }
         ProcessId linked = change.linked();

@@ -124,6 +124,7 @@ class ReleasedFramesTests {
             link.deliver(SUBSCRIPTIONS, batch);
         }
         assertThat(link.next(SUBSCRIPTIONS)).isEqualTo(sendAllAgain);
+        assertThat(subscriptions.hasAllOf(OTHER)).isTrue();
         assertThat(subscriptions.remote.subscribersOf("/topic/seats")).containsExactly(OTHER);
         assertThat(users.findSubscriptions(any -> true))
                 .extracting(SimpSubscription::getDestination)

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReplicatedSetTests {
     private static final ProcessId OTHER = new ProcessId("other", 1);
@@ -85,6 +88,49 @@ class ReplicatedSetTests {
                 end.set.add(fact);
             }
         }
+    }
+
+    /** Eleven of these facts fill a batch, so with 22 the last batch of facts is full. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 22, 23})
+    void aProcessHasAllFactsAfterTheLastBatchAndKeepsThemWhileTheyComeAgain(int count)
+            throws MalformedMessageException {
+        End sender = new End();
+        End receiver = new End();
+        IntStream.range(0, count).forEach(i -> sender.set.add(List.of("x".repeat(3_000) + i)));
+        sender.set.linked(OTHER);
+        receiver.set.linked(OTHER);
+
+        sender.set.flush();
+        while (!sender.underWay.isEmpty()) {
+            assertThat(receiver.set.hasAllOf(OTHER)).isFalse();
+            receiver.set.received(OTHER, sender.underWay.remove());
+        }
+        assertThat(receiver.set.hasAllOf(OTHER)).isTrue();
+
+        sender.set.linked(OTHER);
+        sender.set.flush();
+        receiver.set.received(OTHER, sender.underWay.remove());
+        assertThat(receiver.copy).hasSize(count);
+    }
+
+    @Test
+    void aLostFirstBatchIsAskedForWithoutABeat() throws MalformedMessageException {
+        End sender = new End();
+        End receiver = new End();
+        sender.set.linked(OTHER);
+        receiver.set.linked(OTHER);
+        sender.set.flush();
+        sender.underWay.clear();
+
+        receiver.set.askIfSilent(OTHER);
+        receiver.deliverTo(sender);
+        sender.set.flush();
+        sender.deliverTo(receiver);
+        receiver.set.askIfSilent(OTHER);
+
+        assertThat(receiver.set.hasAllOf(OTHER)).isTrue();
+        assertThat(receiver.underWay).isEmpty();
     }
 
     @Test

@@ -1,0 +1,78 @@
+package io.coordination.spring.websocket;
+
+import io.coordination.channel.Channel;
+import io.coordination.channel.Lane;
+import io.coordination.channel.PeerChannel;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
+import org.springframework.web.socket.messaging.SubProtocolWebSocketHandler;
+
+/** Lets the last frames of a closing application reach the other instances. Each step blocks for a bounded time. Internal. */
+public final class BrokerShutdown {
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.websocket");
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final String BROKER_EXECUTOR = "brokerChannelExecutor";
+
+    private final ListableBeanFactory beans;
+
+    /** Looks its beans up at the shutdown. */
+    public BrokerShutdown(ListableBeanFactory beans) {
+        this.beans = beans;
+    }
+
+    /**
+     * Closes the sessions of browsers, which Spring does only after the links have closed. Then waits for the tasks that this has added
+     * to thread pools, such as {@code @Async} listeners of the disconnect.
+     */
+    public void closeSessions() {
+        Map<String, Integer> before = unfinishedTasks();
+        beans.getBeansOfType(SubProtocolWebSocketHandler.class, false, false).values().stream()
+                .filter(SubProtocolWebSocketHandler::isRunning)
+                .forEach(SubProtocolWebSocketHandler::stop);
+        if (!Polling.until(deadline(), () -> busierThan(before).isEmpty())) {
+            log.warn(
+                    "The executors {} are still busy {} s after the sessions of browsers were closed. Frames that their tasks send later may not reach other instances. Keep listeners of SessionDisconnectEvent short.",
+                    busierThan(before),
+                    TIMEOUT.toSeconds());
+        }
+    }
+
+    /** Waits until the links have sent the queued frames. A closing link sends only as many as fit into its window. */
+    public void flush(Channel channel) {
+        if (!Polling.until(
+                deadline(), () -> unfinishedTasks().getOrDefault(BROKER_EXECUTOR, 0) == 0 && !hasQueued(channel))) {
+            log.warn(
+                    "Frames for the browsers of other instances are still queued after {} s. This instance stops now, and they may be lost. Check whether another instance or the store is slow.",
+                    TIMEOUT.toSeconds());
+        }
+    }
+
+    private static boolean hasQueued(Channel channel) {
+        return channel instanceof PeerChannel links && links.waiting(Lane.DATA) > 0;
+    }
+
+    private List<String> busierThan(Map<String, Integer> before) {
+        return unfinishedTasks().entrySet().stream()
+                .filter(pool -> pool.getValue() > before.getOrDefault(pool.getKey(), 0))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** By the name of the bean. */
+    private Map<String, Integer> unfinishedTasks() {
+        Map<String, Integer> tasks = new HashMap<>();
+        beans.getBeansOfType(ThreadPoolTaskExecutor.class, false, false)
+                .forEach((name, pool) -> tasks.put(name, pool.getQueueSize() + pool.getActiveCount()));
+        return tasks;
+    }
+
+    private static long deadline() {
+        return System.nanoTime() + TIMEOUT.toNanos();
+    }
+}

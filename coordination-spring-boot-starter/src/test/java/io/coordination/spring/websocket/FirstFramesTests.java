@@ -1,0 +1,83 @@
+package io.coordination.spring.websocket;
+
+import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.spring.websocket.Chats.Browser;
+import io.coordination.spring.websocket.Chats.Links;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.boot.ApplicationArguments;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.messaging.simp.SimpMessagingTemplate;
+import org.springframework.messaging.simp.user.SimpUserRegistry;
+
+@ExtendWith(OutputCaptureExtension.class)
+class FirstFramesTests {
+    @RegisterExtension
+    final Chats chats = new Chats();
+
+    @ParameterizedTest
+    @EnumSource
+    void aNewInstanceKnowsTheUsersOfOthersWhenItIsReady(Links links, CapturedOutput output) throws Exception {
+        Browser ada = browserOfFirstInstance(links);
+
+        chats.start("b", links, Runner.class);
+
+        eventually(() -> assertThat(ada.heard).containsExactlyInAnyOrder("1 user", "for ada"));
+        assertThat(output).doesNotContain("has not received the subscriptions");
+    }
+
+    @Test
+    void aFrameThatIsSentWhileListenersStartWaitsForTheSubscriptions() throws Exception {
+        Browser ada = browserOfFirstInstance(Links.THROUGH_STORE);
+
+        chats.start("b", Links.THROUGH_STORE, EarlySender.class);
+
+        eventually(() -> assertThat(ada.heard).containsExactly("early"));
+    }
+
+    private Browser browserOfFirstInstance(Links links) throws Exception {
+        var a = chats.start("a", links, Object.class);
+        Browser ada = chats.connect(a, "ada").subscribe("/topic/news").subscribe("/user/queue/notes");
+        ada.awaitProbe(a, "/topic/news");
+        ada.awaitProbe(a, "/user/ada/queue/notes");
+        return ada;
+    }
+
+    record Runner(SimpMessagingTemplate template, SimpUserRegistry users) implements ApplicationRunner {
+        @Override
+        public void run(ApplicationArguments arguments) {
+            template.convertAndSend("/topic/news", users.getUserCount() + " user");
+            template.convertAndSendToUser("ada", "/queue/notes", "for ada");
+        }
+    }
+
+    record EarlySender(SimpMessagingTemplate template, ApplicationContext context) implements SmartLifecycle {
+        @Override
+        public int getPhase() {
+            return context.getBean("coordinationMessagesLifecycle", SmartLifecycle.class)
+                    .getPhase();
+        }
+
+        @Override
+        public void start() {
+            template.convertAndSendToUser("ada", "/queue/notes", "early");
+        }
+
+        @Override
+        public void stop() {}
+
+        @Override
+        public boolean isRunning() {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.coordination.spring.websocket;
+
+import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.channel.Channel;
+import io.coordination.spring.websocket.Chats.Browser;
+import io.coordination.spring.websocket.Chats.Links;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.context.event.EventListener;
+import org.springframework.messaging.simp.SimpMessagingTemplate;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
+import org.springframework.web.socket.messaging.SessionDisconnectEvent;
+
+class LastFramesTests {
+    private static final int SESSIONS = 30;
+
+    /** All frames together are seven times the window of a link. */
+    private static final int FRAMES_OF_SESSION = 15;
+
+    private static final String PADDING = " ".repeat(4_000);
+
+    @RegisterExtension
+    final Chats chats = new Chats();
+
+    @ParameterizedTest
+    @CsvSource({"DIRECT,graceful,false", "THROUGH_STORE,immediate,false", "LISTED,immediate,true"})
+    void framesAboutClosedSessionsReachAnotherInstance(Links links, String shutdown, boolean hasBrokerExecutor)
+            throws Exception {
+        var stays = chats.start("a", links, Object.class);
+        var goes = chats.start(
+                "b", links, Presence.class, "server.shutdown=" + shutdown, "chat.broker-executor=" + hasBrokerExecutor);
+        Browser ada = chats.connect(stays, "ada").subscribe("/topic/presence");
+        ada.awaitProbe(goes, "/topic/presence");
+        for (int i = 0; i < SESSIONS; i++) {
+            chats.connect(goes, "user" + i);
+        }
+
+        goes.close();
+
+        eventually(() -> assertThat(ada.heard.size()).isEqualTo(SESSIONS * FRAMES_OF_SESSION));
+    }
+
+    @Test
+    void theStopWaitsForAnAsynchronousListener() throws Exception {
+        var stays = chats.start("a", Links.DIRECT, Object.class);
+        var goes = chats.start("b", Links.DIRECT, SlowPresence.class);
+        Browser ada = chats.connect(stays, "ada").subscribe("/topic/presence");
+        ada.awaitProbe(goes, "/topic/presence");
+        chats.connect(goes, "bob");
+
+        goes.close();
+
+        eventually(() -> assertThat(ada.heard).containsExactly("bob has left"));
+    }
+
+    record Presence(SimpMessagingTemplate template) {
+        @EventListener
+        void announce(SessionDisconnectEvent event) {
+            for (int i = 0; i < FRAMES_OF_SESSION; i++) {
+                template.convertAndSend("/topic/presence", event.getUser().getName() + PADDING);
+            }
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAsync
+    static class SlowPresence {
+        @Autowired
+        @Lazy
+        SimpMessagingTemplate template;
+
+        @Autowired
+        ApplicationContext context;
+
+        @Bean
+        static ThreadPoolTaskExecutor taskExecutor() {
+            return new ThreadPoolTaskExecutor();
+        }
+
+        @Async
+        @EventListener
+        public void announce(SessionDisconnectEvent event) throws InterruptedException {
+            // Slow work that ends early if the stop goes on without it
+            CountDownLatch unlinked = new CountDownLatch(1);
+            var unused = context.getBean(Channel.class).watch(change -> unlinked.countDown());
+            boolean unusedResult = unlinked.await(500, TimeUnit.MILLISECONDS);
+            template.convertAndSend("/topic/presence", event.getUser().getName() + " has left");
+        }
+    }
+}

@@ -1,0 +1,149 @@
+package io.coordination.spring.websocket;
+
+import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.annotation.CausalListener;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.Guarantee;
+import io.coordination.causal.PublishOptions;
+import io.coordination.causal.Subscriber;
+import io.coordination.spring.websocket.Chats.Browser;
+import io.coordination.spring.websocket.Chats.Links;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
+import org.springframework.messaging.simp.SimpMessagingTemplate;
+
+/** Two instances run the same listeners, which send to a browser of the first. */
+@ExtendWith(OutputCaptureExtension.class)
+class ListenerFramesTests {
+    private static final String DURABLE = "coordination.messages.topics.orders.publish=durable";
+
+    @RegisterExtension
+    final Chats chats = new Chats();
+
+    private ConfigurableApplicationContext a;
+    private ConfigurableApplicationContext b;
+    private Browser ada;
+
+    private void start(Class<?> listeners) throws Exception {
+        a = chats.start("a", Links.DIRECT, listeners, DURABLE);
+        b = chats.start("b", Links.DIRECT, listeners, DURABLE);
+        ada = browser(a);
+    }
+
+    private Browser browser(ConfigurableApplicationContext instance) throws Exception {
+        Browser browser =
+                chats.connect(instance, "ada").subscribe("/topic/sales").subscribe("/user/queue/orders");
+        awaitEarlierFrames(browser);
+        return browser;
+    }
+
+    private void awaitEarlierFrames(Browser browser) {
+        for (var sender : List.of(a, b)) {
+            browser.awaitProbe(sender, "/topic/sales");
+            browser.awaitProbe(sender, "/user/ada/queue/orders");
+        }
+    }
+
+    private void publish(String topic, String order) throws Exception {
+        PublishOptions handled = PublishOptions.defaults().withGuarantee(Guarantee.HANDLED);
+        a.getBean(CrossInstanceSynchronizer.class)
+                .publish(topic, order, handled)
+                .toCompletableFuture()
+                .get(1, TimeUnit.MINUTES);
+    }
+
+    private static List<String> warnedListeners(CapturedOutput output) {
+        return Pattern.compile("The listener \"(\\w+)\" sends to .* LocalBrowsers.ONLY")
+                .matcher(output)
+                .results()
+                .map(warning -> warning.group(1))
+                .toList();
+    }
+
+    @Test
+    void eachListenerThatSendsFromSeveralInstancesIsNamedOnce(CapturedOutput output) throws Exception {
+        start(Duplicating.class);
+        for (var instance : List.of(a, b)) {
+            var unused = instance.getBean(CrossInstanceSynchronizer.class)
+                    .subscribe(Subscriber.of(
+                                    "sales",
+                                    String.class,
+                                    message -> Chats.template(instance).convertAndSend("/topic/sales", "api"))
+                            .withName("api"));
+        }
+
+        for (int i = 0; i < 2; i++) {
+            publish("sales", "sale");
+            publish("orders", "order");
+        }
+
+        eventually(() -> assertThat(ada.heard).hasSize(12).containsOnly("sale", "order", "api"));
+        assertThat(warnedListeners(output)).containsExactlyInAnyOrder("board", "notes", "api");
+        assertThat(ada.headerNames).noneMatch(name -> name.startsWith("coordination"));
+    }
+
+    @Test
+    void localFramesAndSingleSendersReachEachBrowserOnceWithoutAWarning(CapturedOutput output) throws Exception {
+        start(SendingOnce.class);
+        Browser secondTab = browser(b);
+
+        publish("sales", "sale");
+        publish("orders", "order");
+
+        for (Browser browser : List.of(ada, secondTab)) {
+            eventually(() -> assertThat(browser.heard).contains("sale", "sale for ada", "sale of a", "order"));
+            awaitEarlierFrames(browser);
+            assertThat(browser.heard).hasSize(4);
+            assertThat(browser.headerNames).contains("priority").noneMatch(name -> name.startsWith("coordination"));
+        }
+        assertThat(warnedListeners(output)).isEmpty();
+    }
+
+    record Duplicating(SimpMessagingTemplate template) {
+        @CausalListener(topic = "sales", name = "board")
+        public void show(String sale) {
+            template.convertAndSend("/topic/sales", sale);
+        }
+
+        @CausalListener(topic = "orders", name = "notes")
+        public void note(String order) {
+            template.convertAndSendToUser("ada", "/queue/orders", order);
+        }
+    }
+
+    record SendingOnce(SimpMessagingTemplate template, Environment environment) {
+        @CausalListener("sales")
+        public void show(String sale) {
+            template.convertAndSend("/topic/sales", sale, LocalBrowsers.ONLY);
+        }
+
+        @CausalListener("sales")
+        public void note(String sale) {
+            template.convertAndSendToUser(
+                    "ada", "/queue/orders", sale + " for ada", Map.of("priority", 1), LocalBrowsers.ONLY);
+        }
+
+        @CausalListener("sales")
+        public void showOnOneInstance(String sale) {
+            if ("a".equals(environment.getProperty("coordination.node-id"))) {
+                template.convertAndSend("/topic/sales", sale + " of a");
+            }
+        }
+
+        @CausalListener(topic = "orders", oncePerApplication = true)
+        public void showOnce(String order) {
+            template.convertAndSend("/topic/sales", order);
+        }
+    }
+}

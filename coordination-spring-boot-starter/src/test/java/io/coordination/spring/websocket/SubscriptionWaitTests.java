@@ -1,0 +1,103 @@
+package io.coordination.spring.websocket;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.ProcessId;
+import io.coordination.channel.Contact;
+import io.coordination.channel.Destination;
+import io.coordination.channel.PeerChannel;
+import io.coordination.channel.PeerChannelBuilder;
+import io.coordination.channel.Secret;
+import io.coordination.test.InMemoryNetwork;
+import io.coordination.test.VirtualTime;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+/** The timeout is zero, so a wait either has nothing to wait for, or warns. */
+@ExtendWith(OutputCaptureExtension.class)
+class SubscriptionWaitTests {
+    private static final Secret SECRET = Secret.of("a secret for tests only");
+    private static final ProcessId OTHER = new ProcessId("b", 1);
+    private static final String WARNING = "has not received the subscriptions of ";
+
+    private final VirtualTime time = new VirtualTime();
+    private final InMemoryNetwork network = new InMemoryNetwork(time, time, Duration.ofMillis(1), 1_000_000_000);
+    private final Set<ProcessId> received = new HashSet<>();
+
+    private PeerChannelBuilder builder(String node) {
+        return new PeerChannelBuilder(new ProcessId(node, 1), network.transport(node), time, time);
+    }
+
+    private PeerChannel copy() {
+        PeerChannel channel = builder("a").discovering(() -> {}).build();
+        channel.start();
+        return channel;
+    }
+
+    private PeerChannel listed(String node, String... receivers) {
+        PeerChannel channel = builder(node)
+                .members(Stream.of("a", "b").collect(Collectors.toMap(each -> each, InMemoryNetwork::address)))
+                .secret(SECRET)
+                .build();
+        Stream.of(receivers).forEach(name -> channel.receive(new Destination(name), (from, body) -> {}));
+        channel.start();
+        return channel;
+    }
+
+    private SubscriptionWait await(PeerChannel channel) {
+        SubscriptionWait wait = new SubscriptionWait(channel, received::contains, Duration.ZERO);
+        wait.begin();
+        wait.await();
+        return wait;
+    }
+
+    @Test
+    void aCopyThatIsAloneDoesNotWait(CapturedOutput output) {
+        PeerChannel channel = copy();
+        channel.discovered(List.of());
+        await(channel);
+        assertThat(output).doesNotContain(WARNING);
+    }
+
+    @Test
+    void aCopyWaitsForTheRegistry(CapturedOutput output) {
+        await(copy());
+        assertThat(output).contains(WARNING + "the other instances");
+    }
+
+    @Test
+    void aKilledCopyIsNamedOnceAtTheTimeout(CapturedOutput output) {
+        PeerChannel channel = copy();
+        channel.discovered(List.of(new Contact(OTHER, List.of(InMemoryNetwork.address("b")), SECRET)));
+        await(channel).await();
+        assertThat(output).containsOnlyOnce(WARNING + "[b]");
+    }
+
+    @Test
+    void anInstanceThatNamesNoReceiversIsAwaitedUntilItsSubscriptionsArrive(CapturedOutput output) {
+        PeerChannel channel = listed("a");
+        listed("b");
+        time.advance(Duration.ofSeconds(1));
+        await(channel);
+        received.add(OTHER);
+        await(channel);
+        assertThat(output).containsOnlyOnce(WARNING + "[b]");
+    }
+
+    @Test
+    void anInstanceWithoutASpanningBrokerIsNotAwaited(CapturedOutput output) {
+        PeerChannel channel = listed("a");
+        listed("b", "messages");
+        time.advance(Duration.ofSeconds(1));
+        await(channel);
+        assertThat(output).doesNotContain(WARNING);
+    }
+}

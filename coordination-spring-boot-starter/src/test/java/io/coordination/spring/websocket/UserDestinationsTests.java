@@ -1,0 +1,45 @@
+package io.coordination.spring.websocket;
+
+import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.spring.websocket.Chats.Browser;
+import io.coordination.spring.websocket.Chats.Links;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.util.StringUtils;
+
+class UserDestinationsTests {
+    @RegisterExtension
+    final Chats chats = new Chats();
+
+    /** The broker sees the destination of the browser and Spring's translation in any order, so one user could be lucky. */
+    @ParameterizedTest
+    @CsvSource({"/user,/,/queue/notes,false", "/private/,.,/notes.new,true"})
+    void aBrokerWithoutPrefixesReachesTheUsersOfAnotherInstance(
+            String prefix, String separator, String queue, boolean isOrdered) throws Exception {
+        String[] properties = {
+            "chat.prefixes=",
+            "chat.user-prefix=" + prefix,
+            "chat.separator=" + separator,
+            "chat.receive-in-order=" + isOrdered
+        };
+        var a = chats.start("a", Links.DIRECT, Object.class, properties);
+        var b = chats.start("b", Links.DIRECT, Object.class, properties);
+        String users = StringUtils.trimTrailingCharacter(prefix, '/');
+        Browser curious =
+                chats.connect(a, "eve").subscribe(users + "/user0" + queue).subscribe("/end");
+
+        for (int i = 0; i < 5; i++) {
+            String user = "user" + i;
+            Browser browser = chats.connect(a, user).subscribe(users + queue);
+            browser.awaitProbe(b, users + "/" + user + queue);
+            Chats.template(b).convertAndSendToUser(user, queue, "for " + user);
+            eventually(() -> assertThat(browser.heard).containsExactly("for " + user));
+        }
+
+        curious.awaitProbe(b, "/end");
+        assertThat(curious.heard).isEmpty();
+    }
+}
