@@ -10,11 +10,13 @@ import io.coordination.channel.Secret;
 import io.coordination.test.InMemoryNetwork;
 import io.coordination.test.VirtualTime;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.messaging.MessageHeaders;
 
 class FrameForwarderTests {
@@ -24,6 +26,7 @@ class FrameForwarderTests {
     private final VirtualTime time = new VirtualTime();
     private final InMemoryNetwork network = new InMemoryNetwork(time, time, Duration.ofMillis(1), 1_000_000_000);
     private final CompletableFuture<Void> brokerGoesOn = new CompletableFuture<>();
+    private final Map<String, PeerChannel> channels = new HashMap<>();
     private final FrameForwarder sender = start("a");
     private final FrameForwarder receiver = start("b");
 
@@ -35,6 +38,7 @@ class FrameForwarderTests {
         FrameForwarder frames = new FrameForwarder(channel, message -> brokerGoesOn.join());
         frames.start();
         channel.start();
+        channels.put(node, channel);
         time.advance(Duration.ofSeconds(3));
         return frames;
     }
@@ -55,6 +59,27 @@ class FrameForwarderTests {
         brokerGoesOn.complete(null);
         assertThat(receiver.dropped.sum()).isBetween(160L, 170L);
         await().until(() -> receiver.received.sum() + receiver.dropped.sum() == 500);
+    }
+
+    @Test
+    void theStopWaitsForFramesBeyondTheWindowOfASlowLink() {
+        brokerGoesOn.complete(null);
+        IntStream.range(0, 40).forEach(i -> sender.forward(TO, new byte[50_000], HEADERS));
+        Thread stop = new Thread(() -> new BrokerShutdown(new StaticListableBeanFactory()).flush(channels.get("a")));
+
+        stop.start();
+        await().until(() -> stop.getState() == Thread.State.TIMED_WAITING || !stop.isAlive());
+        await().pollInSameThread().until(() -> {
+            boolean isWaiting = stop.isAlive();
+            if (isWaiting) {
+                time.advance(Duration.ofMillis(100));
+            }
+            return !isWaiting;
+        });
+        channels.get("a").close();
+        time.advance(Duration.ofSeconds(1));
+
+        await().until(() -> receiver.received.sum() == 40);
     }
 
     @Test
