@@ -106,6 +106,14 @@ public final class PeerChannel implements Channel, AutoCloseable {
         return !expectsOthers && links.isEmpty() && !hasLostListedNode;
     }
 
+    /**
+     * {@return whether a node without a link may get one soon} That holds while a handshake runs, a listed node has not been dialed yet,
+     * the registry has not been read, or another process is registered. Takes no lock.
+     */
+    public boolean expectsLinks() {
+        return expectsOthers || links.stream().anyMatch(link -> link.process == null);
+    }
+
     private @Nullable Contact contactOf(ProcessId process) {
         Contact contact = locked(() -> membership.contactOf(process));
         if (contact == null && onUnknown != null) {

@@ -4,6 +4,7 @@ import io.coordination.ProcessId;
 import io.coordination.channel.Channel;
 import io.coordination.channel.Destination;
 import io.coordination.channel.Member;
+import io.coordination.channel.PeerChannel;
 import io.coordination.runtime.LogText;
 import java.time.Duration;
 import java.util.List;
@@ -44,7 +45,10 @@ final class SubscriptionWait {
         if (Polling.until(deadline, () -> !isWaiting.get() || isComplete())) {
             isWaiting.set(false);
         } else if (!Thread.currentThread().isInterrupted() && isWaiting.getAndSet(false)) {
-            List<String> missing = missing(channel.members());
+            List<String> missing = channel.members().stream()
+                    .filter(this::isMissing)
+                    .map(Member::node)
+                    .toList();
             log.warn(
                     "This instance has not received the subscriptions of {} within {} s. It starts now, and its frames reach their browsers only after it has. If these instances run, see /actuator/coordination for their links.",
                     missing.isEmpty() ? "the other instances" : LogText.of(missing.toString()),
@@ -53,13 +57,14 @@ final class SubscriptionWait {
     }
 
     private boolean isComplete() {
+        // Read first: a link that opens in between is then among the members
+        boolean expectsLinks = channel instanceof PeerChannel links && links.expectsLinks();
         List<Member> members = channel.members();
-        // A copy has no members either before it has read the registry
-        return channel.isAlone() || missing(members).isEmpty() && !(channel.discovers() && members.isEmpty());
-    }
-
-    private List<String> missing(List<Member> members) {
-        return members.stream().filter(this::isMissing).map(Member::node).toList();
+        if (!expectsLinks) {
+            return members.stream().filter(member -> member.linked() != null).noneMatch(this::isMissing);
+        }
+        // A copy has no members before it has read the registry
+        return !members.isEmpty() && members.stream().noneMatch(this::isMissing);
     }
 
     private boolean isMissing(Member member) {

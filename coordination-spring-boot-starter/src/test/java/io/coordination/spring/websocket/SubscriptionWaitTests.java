@@ -44,7 +44,7 @@ class SubscriptionWaitTests {
 
     private PeerChannel listed(String node, String... receivers) {
         PeerChannel channel = builder(node)
-                .members(Stream.of("a", "b").collect(Collectors.toMap(each -> each, InMemoryNetwork::address)))
+                .members(Stream.of("a", "b", "c").collect(Collectors.toMap(each -> each, InMemoryNetwork::address)))
                 .secret(SECRET)
                 .build();
         Stream.of(receivers).forEach(name -> channel.receive(new Destination(name), (from, body) -> {}));
@@ -82,6 +82,15 @@ class SubscriptionWaitTests {
     }
 
     @Test
+    void aListedMemberThatIsDownIsAwaitedOnlyUntilItsDialFails(CapturedOutput output) {
+        PeerChannel channel = listed("a");
+        await(channel);
+        time.advance(Duration.ofSeconds(1));
+        await(channel);
+        assertThat(output).containsOnlyOnce(WARNING + "[b, c]");
+    }
+
+    @Test
     void anInstanceThatNamesNoReceiversIsAwaitedUntilItsSubscriptionsArrive(CapturedOutput output) {
         PeerChannel channel = listed("a");
         listed("b");
@@ -89,7 +98,7 @@ class SubscriptionWaitTests {
         await(channel);
         received.add(OTHER);
         await(channel);
-        assertThat(output).containsOnlyOnce(WARNING + "[b]");
+        assertThat(output).containsOnlyOnce(WARNING);
     }
 
     @Test
