@@ -234,6 +234,7 @@ class ArchitectureTests {
             io.coordination.runtime.LogText
             io.coordination.runtime.Observers
             io.coordination.runtime.RunningBody
+            io.coordination.runtime.RunningListener
             io.coordination.runtime.SecureNonces
             io.coordination.runtime.Stepper
             io.coordination.runtime.SystemScheduler

@@ -167,6 +167,8 @@ class ArchitectureTests {
             io.coordination.spring.surroundings.LayeredSurroundings
             io.coordination.spring.surroundings.LogKeys
             io.coordination.spring.surroundings.PropagatedContext
+            io.coordination.spring.websocket.BrokerShutdown
+            io.coordination.spring.websocket.LocalBrowsers
             io.coordination.spring.websocket.SpanningBroker
             io.coordination.spring.websocket.SpanningUserRegistry
             io.coordination.stomp.BundleEngines
