@@ -10,10 +10,11 @@ final class BadInputException extends Exception {
     final Cause kind;
     final String reason;
 
+    /** @param reason may contain any text of the other end */
     BadInputException(Cause kind, String reason) {
-        super(reason, null, false, false);
+        super(Texts.reason(reason), null, false, false);
         this.kind = kind;
-        this.reason = reason;
+        this.reason = Texts.reason(reason);
     }
 
     static BadInputException malformed(String reason) {

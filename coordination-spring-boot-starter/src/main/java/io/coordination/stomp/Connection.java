@@ -15,10 +15,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +60,10 @@ final class Connection implements SocketLoop.Socket {
 
     final String remote;
     final boolean isMutuallyAuthenticated;
+
+    /** Completes when the link on this connection is accepted, or when the connection is closed. */
+    final CompletableFuture<Void> acceptedOrClosed = new CompletableFuture<>();
+
     private final SocketLoop loop;
     private final SocketChannel socket;
     private final ReadableByteChannel in;
@@ -73,6 +79,7 @@ final class Connection implements SocketLoop.Socket {
 
     // On the thread of the loop
     private Reader reader;
+    private boolean isReadQueued;
 
     /** Reads from now on. On the thread of the loop. The channel is the socket itself, or TLS over it. */
     <C extends ReadableByteChannel & GatheringByteChannel> Connection(
@@ -99,6 +106,14 @@ final class Connection implements SocketLoop.Socket {
 
     boolean isClosed() {
         return closed.get();
+    }
+
+    /** Sets a timer that is cancelled when the connection closes. */
+    void after(Duration delay, Runnable task) {
+        loop.after(delay, this, task);
+        if (closed.get()) {
+            loop.cancel(this);
+        }
     }
 
     /** Writes the head of an HTTP message. On the thread of the loop. */
@@ -138,7 +153,7 @@ final class Connection implements SocketLoop.Socket {
     private void watch(Duration time) {
         if (!isWatched) {
             isWatched = true;
-            loop.after(time, this::checkFirst);
+            after(time, this::checkFirst);
         }
     }
 
@@ -165,7 +180,7 @@ final class Connection implements SocketLoop.Socket {
             ByteBuffer[] parts = write.parts.toArray(new ByteBuffer[0]);
             // At least once: TLS may hold encrypted bytes of it that the socket did not take
             do {
-                if (out.write(parts) == 0 && write.hasRemaining()) {
+                if (writeFrom(parts) == 0 && write.hasRemaining()) {
                     wantToWrite();
                     return false;
                 }
@@ -228,14 +243,15 @@ final class Connection implements SocketLoop.Socket {
         }
         ByteBuffer bytes = loop.bytes();
         try {
-            int count = in.read(bytes);
+            int count = readInto(bytes);
             if (count < 0) {
                 fail(new EOFException("it was cut off"));
             } else if (count > 0) {
                 reader.read(bytes.flip());
-                if (in != socket) {
+                if (in != socket && !isReadQueued) {
                     // TLS may hold decrypted bytes that the selector does not know of
-                    loop.execute(this::read);
+                    isReadQueued = true;
+                    loop.execute(this::readQueued);
                 }
             }
         } catch (NeedsWriteException handshake) {
@@ -247,7 +263,37 @@ final class Connection implements SocketLoop.Socket {
         }
     }
 
-    private void fail(IOException failure) {
+    private void readQueued() {
+        isReadQueued = false;
+        read();
+    }
+
+    private int readInto(ByteBuffer bytes) throws IOException {
+        try {
+            return in.read(bytes);
+        } catch (RuntimeException e) {
+            throw invalidTls(e);
+        }
+    }
+
+    private long writeFrom(ByteBuffer[] parts) throws IOException {
+        try {
+            return out.write(parts);
+        } catch (RuntimeException e) {
+            throw invalidTls(e);
+        }
+    }
+
+    /** TLS throws unchecked exceptions for some input, such as a record that is too long. During its handshake, a write reads too. */
+    private SSLException invalidTls(RuntimeException failure) {
+        if (in == socket) {
+            throw failure;
+        }
+        return new SSLException(failure);
+    }
+
+    /** Closes the connection, and tells the reader why. On the thread of the loop. */
+    void fail(IOException failure) {
         if (!closed.get()) {
             close();
             reader.failed(failure);
@@ -263,9 +309,11 @@ final class Connection implements SocketLoop.Socket {
         }
     }
 
-    /** Closes at once, and drops what waits. Idempotent. */
+    /** Closes at once, and drops the writes and timers that wait. Idempotent. */
     void close() {
         if (closed.compareAndSet(false, true)) {
+            loop.cancel(this);
+            acceptedOrClosed.complete(null);
             try {
                 out.close();
                 socket.close();

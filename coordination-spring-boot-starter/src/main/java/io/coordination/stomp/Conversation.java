@@ -24,15 +24,25 @@ interface Conversation {
     /** Whether the other end has said that it understands a {@link Bundle}. */
     boolean takesBundles();
 
-    StompFrame bundle(Body body);
+    /** @param body the bundle of these frames */
+    StompFrame bundle(List<Frame> frames, Body body);
 
     /** Whether the link was accepted. From then on larger frames are read, and as many as come. */
     boolean isAccepted();
 
+    /** A bundle has thousands of frames, so it is not read before acceptance. */
+    default List<Frame> unbundle(Body body) throws BadInputException {
+        if (!isAccepted()) {
+            throw BadInputException.malformed("A bundle must not be sent before the link is accepted.");
+        }
+        return Bundle.read(body);
+    }
+
     static BadInputException otherVersion(String offered) {
         return new BadInputException(
                 Cause.VERSION,
-                "STOMP " + VERSION + " is spoken here, but the other end speaks \"" + Texts.printable(offered) + "\".");
+                "STOMP " + VERSION + " is spoken here, but the other end speaks \""
+                        + Texts.cut(offered, Limits.NAME_CHARACTERS) + "\".");
     }
 
     interface Listener {

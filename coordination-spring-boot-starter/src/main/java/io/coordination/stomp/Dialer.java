@@ -1,13 +1,13 @@
 package io.coordination.stomp;
 
 import io.coordination.channel.Pipe;
+import io.coordination.runtime.LogText;
 import io.coordination.runtime.Workers;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ProtocolException;
 import java.net.SocketTimeoutException;
 import java.net.StandardSocketOptions;
 import java.net.URI;
@@ -16,6 +16,7 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -37,13 +38,15 @@ final class Dialer {
 
     private final Supplier<@Nullable Tls> tls;
     private final Names names;
+    private final PendingConnections pending;
     private final SocketLoop loop;
     private final OpenPipes pipes = new OpenPipes();
     private final Executor lookups = Workers.onDemand("coordination-lookup");
 
-    Dialer(Supplier<@Nullable Tls> tls, Names names, SocketLoop loop) {
+    Dialer(Supplier<@Nullable Tls> tls, Names names, PendingConnections pending, SocketLoop loop) {
         this.tls = tls;
         this.names = names;
+        this.pending = pending;
         this.loop = loop;
     }
 
@@ -69,7 +72,7 @@ final class Dialer {
     }
 
     private void notOpened(Pipe.Listener listener, String reason) {
-        loop.execute(() -> listener.closed(reason));
+        loop.execute(() -> listener.closed(LogText.of(reason)));
     }
 
     /** Adds the path of the hub to an address without a path. */
@@ -135,7 +138,7 @@ final class Dialer {
         private final Pipe.Listener listener;
         private final boolean isSecure;
         private final int port;
-        private final HttpUpgrade answer = new HttpUpgrade();
+        private final HttpHead.Reader head = new HttpHead.Reader();
         private final String key = HttpUpgrade.newKey();
         private @Nullable SocketChannel socket;
         private @Nullable Connection connection;
@@ -160,7 +163,7 @@ final class Dialer {
                 opened.configureBlocking(false);
                 opened.setOption(StandardSocketOptions.TCP_NODELAY, true);
                 loop.register(opened, SelectionKey.OP_CONNECT, ready -> connected(opened));
-                loop.after(Limits.CONNECT, () -> failed(new SocketTimeoutException()));
+                loop.after(Limits.CONNECT, this, () -> failed(new SocketTimeoutException()));
                 if (opened.connect(new InetSocketAddress(address, port))) {
                     connected(opened);
                 }
@@ -173,12 +176,15 @@ final class Dialer {
             try {
                 opened.finishConnect();
                 Tls certificates = tls.get();
+                MeteredSocket metered = pending.meter(opened);
                 var channel = !isSecure
                         ? opened
                         : (certificates == null ? Tls.ofThisJvm() : certificates)
                                 .client(opened, target.getHost(), port);
                 boolean isMutual = isSecure && certificates != null;
-                connection = new Connection(loop, opened, channel, target.toString(), isMutual, reads -> this);
+                String remote = LogText.of(target.toString());
+                connection = new Connection(loop, opened, channel, remote, isMutual, reads -> this);
+                pending.add(connection, metered, Optional.empty());
                 connection.write(HttpUpgrade.request(target, key));
             } catch (IOException e) {
                 failed(e);
@@ -188,25 +194,28 @@ final class Dialer {
         @Override
         public void read(ByteBuffer bytes) {
             try {
-                if (!isOver && connection != null && answer.read(bytes)) {
-                    answered(connection, bytes);
+                HttpHead answer = isOver ? null : head.read(bytes);
+                if (answer != null && connection != null) {
+                    answered(answer, connection, bytes);
                 }
-            } catch (ProtocolException e) {
-                failed(e);
+            } catch (BadInputException e) {
+                end(problem(target, e));
             }
         }
 
-        private void answered(Connection agreed, ByteBuffer rest) throws ProtocolException {
-            int status = answer.status();
+        private void answered(HttpHead answer, Connection agreed, ByteBuffer rest) throws BadInputException {
+            int status = HttpUpgrade.status(answer);
             if (status != SWITCHING_PROTOCOLS) {
                 end(problem(target, status));
-            } else if (!answer.agreesTo(key)) {
-                throw new ProtocolException("it agrees to something else than a WebSocket");
-            } else if (!answer.isStomp()) {
+                return;
+            }
+            HttpUpgrade.requireAgreement(answer, key);
+            if (!HttpUpgrade.isStomp(answer)) {
                 end(target + " is a WebSocket, but not of STOMP " + Conversation.VERSION
                         + ": check that the port is the coordination.peers.port of the instance.");
             } else {
                 isOver = true;
+                loop.cancel(this);
                 Conversation conversation = new DialerConversation(target.getHost());
                 pipes.open(new StompPipe(agreed, true, conversation, listener, loop), rest);
             }
@@ -221,6 +230,7 @@ final class Dialer {
 
         private void end(String reason) {
             isOver = true;
+            loop.cancel(this);
             try {
                 if (connection != null) {
                     connection.close();

@@ -44,17 +44,18 @@ final class DialerConversation implements Conversation {
             }
             case MESSAGE -> {
                 if (frame.name("destination").equals(Bundle.DESTINATION)) {
+                    List<Frame> bundled = unbundle(frame.body());
                     takesBundles = true;
-                    listener.received(Bundle.read(frame.body()));
+                    listener.received(bundled);
                 } else {
                     listener.received(FrameMapper.read(frame));
                 }
             }
             case ERROR ->
-                listener.received(new Frame.Refused(
+                listener.received(new Frame.Refused(Texts.reason(
                         frame.body().length() > 0
                                 ? frame.text()
-                                : frame.header("message").orElse("no reason was given")));
+                                : frame.header("message").orElse("no reason was given"))));
             default -> throw BadInputException.malformed("A hub does not send " + frame.command() + " frames.");
         }
     }
@@ -65,7 +66,7 @@ final class DialerConversation implements Conversation {
     }
 
     @Override
-    public StompFrame bundle(Body body) {
+    public StompFrame bundle(List<Frame> frames, Body body) {
         return BUNDLE.with(body);
     }
 

@@ -73,7 +73,7 @@ final class FrameMapper {
         return switch (destination) {
             case PING -> new Frame.Ping(frame.number(STAMP));
             case PONG -> new Frame.Pong(frame.number(ECHO), frame.number(WALL));
-            case REFUSED -> new Frame.Refused(frame.text());
+            case REFUSED -> new Frame.Refused(Texts.reason(frame.text()));
             case PROOF -> throw BadInputException.malformed("Nothing is sent to " + PROOF + " here.");
             default ->
                 new Frame.Message(
@@ -94,8 +94,7 @@ final class FrameMapper {
     static BadInputException unknown(String destination) {
         return new BadInputException(
                 Cause.DESTINATION,
-                "There is no destination \"" + Texts.printable(destination) + "\". Those here begin with " + ROOT
-                        + ".");
+                "There is no destination \"" + destination + "\". Those here begin with " + ROOT + ".");
     }
 
     /** STOMP escapes nothing in CONNECT and CONNECTED. So names and values are encoded as in a form. */
@@ -122,8 +121,7 @@ final class FrameMapper {
             });
             return Greeting.of(fields);
         } catch (IllegalArgumentException e) {
-            throw BadInputException.malformed(
-                    "A greeting cannot be read: " + Texts.printable(String.valueOf(e.getMessage())));
+            throw BadInputException.malformed("A greeting cannot be read: " + e.getMessage());
         }
     }
 

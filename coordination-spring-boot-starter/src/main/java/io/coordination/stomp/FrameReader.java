@@ -84,11 +84,6 @@ final class FrameReader {
         }
     }
 
-    /** How many bytes wait for the rest of their frame. */
-    int kept() {
-        return size + (part == Part.BODY_OF_KNOWN_LENGTH ? length - left : 0);
-    }
-
     /** The next whole frame; null if these bytes end before it does. Takes no byte after its end. */
     private @Nullable StompFrame next(ByteBuffer bytes) throws BadInputException {
         while (bytes.hasRemaining()) {
@@ -192,8 +187,7 @@ final class FrameReader {
         if (value.isEmpty() || value.length() > 9 || !isDigits(value)) {
             byte[] shown = Texts.cut(value, 20).getBytes(StandardCharsets.ISO_8859_1);
             throw BadInputException.malformed("A content-length is not a number: \""
-                    + Texts.printable(new String(shown, StandardCharsets.US_ASCII))
-                            .toLowerCase(Locale.ROOT) + "\".");
+                    + new String(shown, StandardCharsets.US_ASCII).toLowerCase(Locale.ROOT) + "\".");
         }
         int stated = Integer.parseInt(value);
         if (stated > bodyLimit()) {

@@ -1,37 +1,36 @@
 package io.coordination.stomp;
 
-import java.net.ProtocolException;
 import java.net.URI;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The HTTP request for a WebSocket with STOMP, and its answer (RFC 6455, section 4). Static methods write their heads. An instance reads the head
- * of the other end.
- */
+/** Writes and checks the HTTP request for a WebSocket with STOMP, and its answer (RFC 6455, section 4). */
 final class HttpUpgrade {
 
     private static final String VERSION = "13";
     private static final String SUB_PROTOCOL = "v12.stomp";
     private static final String GUID = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
     private static final int KEY_BYTES = 16;
-    private static final Pattern ANSWER = Pattern.compile("HTTP/1\\.[01] ([1-5][0-9]{2}).*");
-    private static final Pattern REQUEST = Pattern.compile("[A-Z]+ ([^ ?]+)(?:\\?[^ ]*)? HTTP/1\\.[01]");
 
-    private final StringBuilder line = new StringBuilder();
-    private final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    private String first = "";
-    private int size;
-    private boolean isWhole;
+    private static final Pattern STATUS_LINE =
+            Pattern.compile("HTTP/(?<version>1\\.[0-9]) (?<status>[1-5][0-9]{2})( .*)?", Pattern.DOTALL);
+    private static final Pattern REQUEST_LINE = Pattern.compile("(?<method>" + HttpHead.TOKEN
+            + ") (?i:https?://[^/\\s]++)?(?<path>[^\\s?#]+)(\\?[^\\s#]*)? HTTP/(?<version>1\\.[0-9])");
+    private static final Pattern HOST = Pattern.compile("[!-~&&[^,/?#]]+");
+    private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{22}==");
+    private static final Pattern NAME = Pattern.compile(HttpHead.TOKEN);
+    private static final Pattern PARAMETER =
+            Pattern.compile(HttpHead.TOKEN + "(\\s*=\\s*(" + HttpHead.TOKEN + "|\"[^\"\\s]+\"))?");
+
+    private HttpUpgrade() {}
 
     static String newKey() {
         byte[] random = new byte[KEY_BYTES];
@@ -46,12 +45,70 @@ final class HttpUpgrade {
                 + "\r\nSec-WebSocket-Key: " + key + "\r\nSec-WebSocket-Protocol: " + SUB_PROTOCOL + "\r\n\r\n";
     }
 
-    /** Agrees to the WebSocket, and to no extension. */
-    static String answer(HttpUpgrade request) {
-        boolean isStomp = request.lists("Sec-WebSocket-Protocol", SUB_PROTOCOL);
+    /** Without the query. */
+    static String path(HttpHead request) throws BadInputException {
+        return firstLine(request, REQUEST_LINE).group("path");
+    }
+
+    static boolean isForWebSocket(HttpHead request) {
+        return lists(request, "Upgrade", "websocket")
+                && lists(request, "Connection", "upgrade")
+                && request.single("Sec-WebSocket-Version").equals(VERSION);
+    }
+
+    /**
+     * Agrees to the WebSocket, and to no extension.
+     *
+     * @throws BadInputException if RFC 6455 forbids this request
+     */
+    static String answer(HttpHead request) throws BadInputException {
+        Matcher line = firstLine(request, REQUEST_LINE);
+        String key = request.single("Sec-WebSocket-Key");
+        List<String> protocols = request.elements("Sec-WebSocket-Protocol");
+        require(line.group("method").equals("GET"), "the method must be GET");
+        requireHttp11(line);
+        require(HOST.matcher(request.single("Host")).matches(), "there must be one valid Host");
+        require(KEY.matcher(key).matches(), "there must be one Sec-WebSocket-Key of 16 bytes in base64");
+        // The client of JDK 17, with which release 0.1 dials, sends a length of 0
+        require(
+                request.values("Transfer-Encoding").isEmpty()
+                        && request.values("Content-Length").stream().allMatch("0"::equals),
+                "there must be no body");
+        require(
+                protocols.stream().allMatch(NAME.asMatchPredicate())
+                        && Set.copyOf(protocols).size() == protocols.size(),
+                "Sec-WebSocket-Protocol must list different names");
+        require(
+                request.elements("Sec-WebSocket-Extensions").stream().allMatch(HttpUpgrade::isExtension),
+                "Sec-WebSocket-Extensions must list names with parameters");
         return "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Accept: "
-                + accept(request.get("Sec-WebSocket-Key")) + "\r\n"
-                + (isStomp ? "Sec-WebSocket-Protocol: " + SUB_PROTOCOL + "\r\n" : "") + "\r\n";
+                + accept(key) + "\r\n"
+                + (protocols.contains(SUB_PROTOCOL) ? "Sec-WebSocket-Protocol: " + SUB_PROTOCOL + "\r\n" : "") + "\r\n";
+    }
+
+    private static boolean isExtension(String offer) {
+        String[] parts = offer.split(";", -1);
+        return NAME.matcher(parts[0].strip()).matches()
+                && Arrays.stream(parts).skip(1).map(String::strip).allMatch(PARAMETER.asMatchPredicate());
+    }
+
+    static int status(HttpHead answer) throws BadInputException {
+        return Integer.parseInt(firstLine(answer, STATUS_LINE).group("status"));
+    }
+
+    /** Checks an answer with the status 101 to a request with this key. */
+    static void requireAgreement(HttpHead answer, String key) throws BadInputException {
+        requireHttp11(firstLine(answer, STATUS_LINE));
+        require(answer.single("Upgrade").equalsIgnoreCase("websocket"), "Upgrade must be websocket");
+        require(lists(answer, "Connection", "upgrade"), "Connection must list Upgrade");
+        require(answer.single("Sec-WebSocket-Accept").equals(accept(key)), "Sec-WebSocket-Accept must match the key");
+        require(
+                answer.elements("Sec-WebSocket-Extensions").isEmpty(),
+                "there must be no extension, as none was requested");
+    }
+
+    static boolean isStomp(HttpHead answer) {
+        return answer.single("Sec-WebSocket-Protocol").equals(SUB_PROTOCOL);
     }
 
     private static String accept(String key) {
@@ -63,86 +120,23 @@ final class HttpUpgrade {
         }
     }
 
-    /** Says whether the head is whole. Takes no byte after its end. */
-    boolean read(ByteBuffer bytes) throws ProtocolException {
-        while (!isWhole && bytes.hasRemaining()) {
-            char next = (char) (bytes.get() & 0xff);
-            if (++size > Limits.HEAD_BYTES) {
-                throw new ProtocolException("its headers have more than " + Limits.HEAD_BYTES + " bytes");
-            } else if (next == '\n') {
-                endLine();
-            } else {
-                line.append(next);
-            }
+    private static Matcher firstLine(HttpHead head, Pattern pattern) throws BadInputException {
+        Matcher matcher = pattern.matcher(head.firstLine());
+        require(matcher.matches(), "it does not speak HTTP");
+        return matcher;
+    }
+
+    private static void requireHttp11(Matcher firstLine) throws BadInputException {
+        require(!firstLine.group("version").equals("1.0"), "the version must be HTTP/1.1");
+    }
+
+    private static boolean lists(HttpHead head, String header, String word) {
+        return head.elements(header).stream().anyMatch(word::equalsIgnoreCase);
+    }
+
+    private static void require(boolean isAllowed, String otherwise) throws BadInputException {
+        if (!isAllowed) {
+            throw BadInputException.malformed(otherwise);
         }
-        return isWhole;
-    }
-
-    private void endLine() throws ProtocolException {
-        String ended = line.toString().stripTrailing();
-        line.setLength(0);
-        if (first.isEmpty()) {
-            first = ended;
-        } else if (ended.isEmpty()) {
-            isWhole = true;
-        } else {
-            int colon = ended.indexOf(':');
-            if (colon < 1) {
-                throw new ProtocolException("a line of its headers is none");
-            }
-            headers.merge(
-                    ended.substring(0, colon), ended.substring(colon + 1).strip(), (one, more) -> one + "," + more);
-        }
-    }
-
-    int status() throws ProtocolException {
-        return Integer.parseInt(inFirstLine(ANSWER));
-    }
-
-    /** Without the query. */
-    String path() throws ProtocolException {
-        return inFirstLine(REQUEST);
-    }
-
-    private String inFirstLine(Pattern pattern) throws ProtocolException {
-        Matcher matcher = pattern.matcher(first);
-        if (!matcher.matches()) {
-            throw new ProtocolException("it does not speak HTTP");
-        }
-        return matcher.group(1);
-    }
-
-    boolean isFromBrowser() {
-        return headers.containsKey("Origin");
-    }
-
-    boolean isForWebSocket() {
-        return lists("Upgrade", "websocket")
-                && lists("Connection", "upgrade")
-                && get("Sec-WebSocket-Version").equals(VERSION);
-    }
-
-    boolean hasKey() {
-        try {
-            return Base64.getDecoder().decode(get("Sec-WebSocket-Key")).length == KEY_BYTES;
-        } catch (IllegalArgumentException noBase64) {
-            return false;
-        }
-    }
-
-    boolean agreesTo(String key) {
-        return lists("Upgrade", "websocket") && get("Sec-WebSocket-Accept").equals(accept(key));
-    }
-
-    boolean isStomp() {
-        return get("Sec-WebSocket-Protocol").equals(SUB_PROTOCOL);
-    }
-
-    private String get(String header) {
-        return headers.getOrDefault(header, "");
-    }
-
-    private boolean lists(String header, String word) {
-        return Arrays.stream(get(header).split(",", -1)).map(String::strip).anyMatch(word::equalsIgnoreCase);
     }
 }

@@ -5,7 +5,6 @@ import io.coordination.channel.LinkException;
 import io.coordination.channel.Transport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.ProtocolException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channel;
@@ -13,8 +12,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,34 +25,32 @@ final class Hub {
 
     private static final Logger LOG = LoggerFactory.getLogger(Hub.class);
 
-    /** The pause in accepting connections when there are too many, or after a failure. */
+    /** The pause in accepting connections after a failure. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     final int port;
     private final ServerSocketChannel server;
     private final Supplier<@Nullable Tls> tls;
     private final Transport.Acceptor acceptor;
-    private final Refusals refusals;
+    private final RefusalListener refusals;
+    private final PendingConnections pending;
     private final SocketLoop loop;
     private final OpenPipes pipes = new OpenPipes();
-    private final List<Connection> connections = new ArrayList<>();
-
-    interface Refusals {
-        void refused(Cause cause, String reason, String remote);
-    }
 
     /** Listens from now on. */
     Hub(
             InetSocketAddress address,
             Supplier<@Nullable Tls> tls,
             Transport.Acceptor acceptor,
-            Refusals refusals,
+            RefusalListener refusals,
+            PendingConnections pending,
             SocketLoop loop) {
         this.server = bind(address);
         this.port = server.socket().getLocalPort();
         this.tls = tls;
         this.acceptor = acceptor;
         this.refusals = refusals;
+        this.pending = pending;
         this.loop = loop;
         loop.execute(this::startAccepting);
     }
@@ -63,7 +59,7 @@ final class Hub {
         try {
             ServerSocketChannel server = ServerSocketChannel.open();
             try {
-                server.bind(address, Limits.CONNECTIONS);
+                server.bind(address, Limits.BACKLOG);
                 server.configureBlocking(false);
                 return server;
             } catch (IOException e) {
@@ -89,9 +85,9 @@ final class Hub {
     }
 
     private void accept(SelectionKey key) {
-        connections.removeIf(Connection::isClosed);
-        if (connections.size() >= Limits.CONNECTIONS) {
-            pause(key);
+        Duration wait = pending.waitForRoom();
+        if (!wait.isZero()) {
+            pause(key, wait);
             return;
         }
         try {
@@ -104,14 +100,14 @@ final class Hub {
                 LOG.warn(
                         "An incoming connection could not be accepted: {}. Trying again in a second.",
                         Texts.failure(e));
-                pause(key);
+                pause(key, PAUSE);
             }
         }
     }
 
-    private void pause(SelectionKey key) {
+    private void pause(SelectionKey key, Duration time) {
         key.interestOps(0);
-        loop.after(PAUSE, this::startAccepting);
+        loop.after(time, this, this::startAccepting);
     }
 
     private void connect(SocketChannel socket) {
@@ -121,8 +117,11 @@ final class Hub {
             InetSocketAddress from = (InetSocketAddress) socket.getRemoteAddress();
             String remote = from.getAddress().getHostAddress() + ":" + from.getPort();
             Tls certificates = tls.get();
+            MeteredSocket metered = pending.meter(socket);
             var channel = certificates == null ? socket : certificates.server(socket);
-            connections.add(new Connection(loop, socket, channel, remote, certificates != null, IncomingRequest::new));
+            Connection connection =
+                    new Connection(loop, socket, channel, remote, certificates != null, IncomingRequest::new);
+            pending.add(connection, metered, Optional.of(from.getAddress()));
         } catch (IOException gone) {
             LOG.debug("An incoming connection was closed at once.", gone);
             close(socket);
@@ -147,59 +146,65 @@ final class Hub {
     private final class IncomingRequest implements Connection.Reader {
 
         private final Connection connection;
-        private final HttpUpgrade request = new HttpUpgrade();
+        private final HttpHead.Reader head = new HttpHead.Reader();
         private boolean isAnswered;
 
         IncomingRequest(Connection connection) {
             this.connection = connection;
-            loop.after(Limits.CONNECT, () -> {
-                if (!isAnswered) {
-                    connection.close();
-                }
+            connection.after(Limits.CONNECT, () -> {
+                report(Cause.TOO_LATE, "it sent no request within " + Limits.CONNECT.toSeconds() + " s.");
+                connection.close();
             });
         }
 
         @Override
         public void read(ByteBuffer bytes) {
             try {
-                if (!isAnswered && request.read(bytes)) {
-                    answer(bytes);
+                HttpHead request = isAnswered ? null : head.read(bytes);
+                if (request != null) {
+                    answer(request, bytes);
                 }
-            } catch (ProtocolException e) {
+            } catch (BadInputException e) {
+                report(e.kind, "its request for a WebSocket is not valid: " + e.reason + ".");
                 refuse("400 Bad Request");
             }
         }
 
-        private void answer(ByteBuffer rest) throws ProtocolException {
-            if (!request.path().equals(PATH)) {
+        private void answer(HttpHead request, ByteBuffer rest) throws BadInputException {
+            if (!HttpUpgrade.path(request).equals(PATH)) {
                 refuse("404 Not Found");
-            } else if (request.isFromBrowser()) {
-                refusals.refused(
-                        Cause.ORIGIN, "Browsers are not let in: the request has an Origin.", connection.remote);
+            } else if (!request.values("Origin").isEmpty()) {
+                report(Cause.ORIGIN, "Browsers are not let in: the request has an Origin.");
                 refuse("403 Forbidden");
-            } else if (!request.isForWebSocket()) {
+            } else if (!HttpUpgrade.isForWebSocket(request)) {
                 refuse("426 Upgrade Required\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13");
-            } else if (!request.hasKey()) {
-                refuse("400 Bad Request");
             } else if (pipes.isFull()) {
-                refusals.refused(Cause.TOO_MANY, "The hub has as many links as it takes.", connection.remote);
+                report(Cause.TOO_MANY, "The hub has as many links as it takes.");
                 refuse("503 Service Unavailable");
             } else {
                 respond(HttpUpgrade.answer(request));
-                pipes.open(new StompPipe(connection, false, new HubConversation(), acceptor.accept(), loop), rest);
+                // A pipe would never hear of a failure of this write
+                if (!connection.isClosed()) {
+                    pipes.open(new StompPipe(connection, false, new HubConversation(), acceptor.accept(), loop), rest);
+                }
             }
+        }
+
+        private void report(Cause cause, String reason) {
+            refusals.refused(cause, reason, connection.remote);
         }
 
         /** The other end is to read the answer before the connection is closed. */
         private void refuse(String status) {
             respond("HTTP/1.1 " + status + "\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
             connection.endOutput();
-            loop.after(Limits.FAREWELL, connection::close);
+            connection.after(Limits.FAREWELL, connection::close);
         }
 
-        private void respond(String head) {
+        private void respond(String answer) {
             isAnswered = true;
-            connection.write(head);
+            loop.cancel(connection);
+            connection.write(answer);
         }
 
         @Override

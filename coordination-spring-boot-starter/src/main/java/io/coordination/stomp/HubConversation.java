@@ -3,6 +3,7 @@ package io.coordination.stomp;
 import io.coordination.channel.Body;
 import io.coordination.channel.Cause;
 import io.coordination.channel.Frame;
+import io.coordination.runtime.LogText;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -18,9 +19,13 @@ final class HubConversation implements Conversation {
 
     private static final Pattern HEART_BEAT = Pattern.compile("[0-9]{1,9},[0-9]{1,9}");
 
-    /** The ids of the subscriptions, by destination. */
-    private final Map<String, String> subscriptions = new ConcurrentHashMap<>();
+    /** @param lastData the number of the last data that was sent to it, or 0 */
+    private record Subscription(String id, AtomicLong lastData) {}
 
+    /** By destination. */
+    private final Map<String, Subscription> subscriptions = new ConcurrentHashMap<>();
+
+    private final Acknowledgements acknowledgements = new Acknowledgements();
     private final AtomicLong messages = new AtomicLong();
     private boolean isConnected;
     private volatile Duration beat = Duration.ZERO;
@@ -46,7 +51,7 @@ final class HubConversation implements Conversation {
                 sendReceipt(frame, listener);
                 if (frame.name("destination").equals(Bundle.DESTINATION)) {
                     // Tells the client that this hub understands bundles
-                    listener.reply(bundle(StompFrame.EMPTY));
+                    listener.reply(bundle(List.of(), StompFrame.EMPTY));
                 }
             }
             case UNSUBSCRIBE -> {
@@ -54,7 +59,7 @@ final class HubConversation implements Conversation {
                 sendReceipt(frame, listener);
             }
             case ACK -> {
-                listener.received(new Frame.Acknowledged(requireConnected(frame).countingNumber("id")));
+                acknowledgements.read(requireConnected(frame)).ifPresent(listener::received);
                 sendReceipt(frame, listener);
             }
             case DISCONNECT -> {
@@ -117,7 +122,7 @@ final class HubConversation implements Conversation {
             listener.received(new Frame.Proof(FrameMapper.proofIn(frame)));
             return;
         } else if (destination.equals(Bundle.DESTINATION)) {
-            listener.received(Bundle.read(frame.body()));
+            listener.received(acknowledgements.withoutRepeats(unbundle(frame.body())));
             sendReceipt(frame, listener);
             return;
         }
@@ -143,26 +148,27 @@ final class HubConversation implements Conversation {
                     "Subscribe with ack:client: data counts as taken only when it was acknowledged.");
         } else if (!destination.startsWith(FrameMapper.ROOT) || destination.length() == FrameMapper.ROOT.length()) {
             throw FrameMapper.unknown(destination);
-        } else if (subscriptions.containsKey(destination) || subscriptions.containsValue(id)) {
-            throw BadInputException.malformed("There is a subscription to " + Texts.printable(destination)
-                    + " or with the id " + Texts.printable(id) + " already.");
+        } else if (subscriptions.containsKey(destination)
+                || subscriptions.values().stream().anyMatch(other -> other.id.equals(id))) {
+            throw BadInputException.malformed(
+                    "There is a subscription to " + destination + " or with the id " + id + " already.");
         } else if (subscriptions.size() >= Limits.SUBSCRIPTIONS) {
             throw new BadInputException(
                     Cause.TOO_MANY, "There are " + Limits.SUBSCRIPTIONS + " subscriptions already.");
         }
-        subscriptions.put(destination, id);
+        subscriptions.put(destination, new Subscription(id, new AtomicLong()));
     }
 
     private void unsubscribe(StompFrame unsubscribe) throws BadInputException {
         String id = unsubscribe.name("id");
-        if (!subscriptions.values().remove(id)) {
-            throw BadInputException.malformed("There is no subscription with the id " + Texts.printable(id) + ".");
+        if (!subscriptions.values().removeIf(subscription -> subscription.id.equals(id))) {
+            throw BadInputException.malformed("There is no subscription with the id " + id + ".");
         }
     }
 
-    /** The id of the subscription that gets what is sent to this destination. */
-    private @Nullable String subscription(String destination) {
-        String exact = subscriptions.get(destination);
+    /** The subscription that gets what is sent to this destination. */
+    private @Nullable Subscription subscription(String destination) {
+        Subscription exact = subscriptions.get(destination);
         return exact == null ? subscriptions.get(FrameMapper.ALL) : exact;
     }
 
@@ -205,11 +211,22 @@ final class HubConversation implements Conversation {
     }
 
     @Override
-    public StompFrame bundle(Body body) {
+    public StompFrame bundle(List<Frame> frames, Body body) {
+        // The client may have unsubscribed since takesBundles()
+        Subscription subscription =
+                subscriptions.getOrDefault(Bundle.DESTINATION, new Subscription("", new AtomicLong()));
+        for (int i = frames.size() - 1; i >= 0; i--) {
+            if (frames.get(i) instanceof Frame.Message message && message.number() > 0) {
+                subscription.lastData.set(message.number());
+                break;
+            }
+        }
+        long messageId = messages.incrementAndGet();
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("destination", Bundle.DESTINATION);
-        headers.put("subscription", String.valueOf(subscriptions.get(Bundle.DESTINATION)));
-        headers.put("message-id", Long.toString(messages.incrementAndGet()));
+        headers.put("subscription", subscription.id);
+        headers.put("message-id", Long.toString(messageId));
+        headers.put("ack", Acknowledgements.id(messageId, subscription.lastData.get()));
         return new StompFrame(StompCommand.MESSAGE, headers, body);
     }
 
@@ -217,7 +234,7 @@ final class HubConversation implements Conversation {
         String reason = Texts.cut(refused.reason(), Limits.REASON_CHARACTERS);
         StompFrame error = StompFrame.of(StompCommand.ERROR)
                 .with("version", VERSION)
-                .with("message", Texts.printable(reason))
+                .with("message", LogText.of(reason))
                 .with("content-type", "text/plain;charset=utf-8")
                 .withText(reason);
         String receipt = receiptOfCurrent;
@@ -227,15 +244,18 @@ final class HubConversation implements Conversation {
     private List<StompFrame> message(StompFrame message) {
         String destination = message.headers().getOrDefault("destination", "");
         String number = message.headers().get(FrameMapper.NUMBER);
-        String subscription = subscription(destination);
+        Subscription subscription = subscription(destination);
         if (subscription == null && number != null) {
             throw new IllegalArgumentException("There is data for " + destination
                     + ", to which the other end has not subscribed. Subscribe to " + FrameMapper.ALL + ".");
         } else if (subscription == null) {
             return List.of();
+        } else if (number != null) {
+            subscription.lastData.set(Long.parseLong(number));
         }
-        StompFrame addressed =
-                message.with("subscription", subscription).with("message-id", messages.incrementAndGet());
-        return List.of(number == null ? addressed : addressed.with("ack", number));
+        long messageId = messages.incrementAndGet();
+        return List.of(message.with("subscription", subscription.id)
+                .with("message-id", messageId)
+                .with("ack", number == null ? Acknowledgements.id(messageId, subscription.lastData.get()) : number));
     }
 }

@@ -35,9 +35,13 @@ final class MessagePacker {
             if (end == next) {
                 conversation.toStomp(frames.get(next++)).forEach(frame -> append(frame, asText, messages));
             } else {
-                append(conversation.bundle(Bundle.write(frames.subList(next, end), bundle)), asText, messages);
+                List<Frame> bundled = frames.subList(next, end);
+                append(conversation.bundle(bundled, Bundle.write(bundled, bundle)), asText, messages);
                 next = end;
             }
+        }
+        if (!out.isDirect()) {
+            out = ByteBuffer.allocate(0);
         }
         return messages;
     }
@@ -47,8 +51,11 @@ final class MessagePacker {
         byte[] head = StompCodec.head(frame);
         int size = head.length + frame.body().length() + 1;
         if (out.remaining() < size) {
-            out = ByteBuffer.allocateDirect(2 * Integer.highestOneBit(out.position() + size))
-                    .put(out.flip());
+            int capacity = 2 * Integer.highestOneBit(out.position() + size);
+            // Only a garbage collection frees direct memory, so a client that is not authenticated gets none
+            ByteBuffer larger =
+                    conversation.isAccepted() ? ByteBuffer.allocateDirect(capacity) : ByteBuffer.allocate(capacity);
+            out = larger.put(out.flip());
         }
         StompCodec.write(head, frame.body(), out);
         boolean text = asText && isText(frame);

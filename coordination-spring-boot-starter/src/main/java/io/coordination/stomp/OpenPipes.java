@@ -21,11 +21,7 @@ final class OpenPipes {
 
     /** Whether a hub takes no other pipe now. */
     boolean isFull() {
-        return pipes.size() >= Limits.PIPES
-                || pipes.stream()
-                                .filter(pipe -> !pipe.conversation.isAccepted())
-                                .count()
-                        >= Limits.PIPES_BEFORE_ACCEPTANCE;
+        return pipes.stream().filter(pipe -> pipe.conversation.isAccepted()).count() >= Limits.LINKS;
     }
 
     /** @param first bytes that came already */

@@ -8,12 +8,14 @@ import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +38,7 @@ final class SocketLoop implements Executor, AutoCloseable {
         void ready(SelectionKey key);
     }
 
-    private record Timed(long at, Runnable task) {}
+    private record Timed(long at, Object owner, Runnable task) {}
 
     private final Selector selector;
     private final Thread thread = new Thread(this::run, "coordination-link");
@@ -45,8 +47,10 @@ final class SocketLoop implements Executor, AutoCloseable {
     private volatile boolean closed;
     private volatile boolean ended;
 
-    // On the thread of the loop
+    // Under its own monitor
     private final PriorityQueue<Timed> later = new PriorityQueue<>((one, other) -> Long.signum(one.at - other.at));
+
+    // On the thread of the loop
     private final ByteBuffer bytes = ByteBuffer.allocateDirect(READ_BYTES);
 
     SocketLoop() {
@@ -73,10 +77,22 @@ final class SocketLoop implements Executor, AutoCloseable {
         }
     }
 
-    /** The task is dropped if the loop ends before. */
-    void after(Duration delay, Runnable task) {
-        Timed timed = new Timed(System.nanoTime() + delay.toNanos(), task);
-        execute(() -> later.add(timed));
+    /** Sets a timer. It is dropped if the loop ends before. It keeps the owner in memory until it runs or is cancelled. */
+    void after(Duration delay, Object owner, Runnable task) {
+        Timed timed = new Timed(System.nanoTime() + delay.toNanos(), owner, task);
+        synchronized (later) {
+            later.add(timed);
+        }
+        if (Thread.currentThread() != thread) {
+            selector.wakeup();
+        }
+    }
+
+    /** Cancels all timers of this owner. */
+    void cancel(Object owner) {
+        synchronized (later) {
+            later.removeIf(timed -> timed.owner.equals(owner));
+        }
     }
 
     /** On the thread of the loop. */
@@ -135,13 +151,21 @@ final class SocketLoop implements Executor, AutoCloseable {
 
     private void waitForSockets() throws IOException {
         Consumer<SelectionKey> serve = key -> guarded(() -> ((Socket) key.attachment()).ready(key));
-        Timed next = later.peek();
+        OptionalLong next = nextTimer();
         if (!tasks.isEmpty()) {
             selector.selectNow(serve);
-        } else if (next == null) {
+        } else if (next.isEmpty()) {
             selector.select(serve);
         } else {
-            selector.select(serve, Math.max(0, next.at - System.nanoTime()) / 1_000_000 + 1);
+            selector.select(serve, Math.max(0, next.getAsLong() - System.nanoTime()) / 1_000_000 + 1);
+        }
+    }
+
+    /** Returns only the time: a waiting loop must not keep a timer that is cancelled meanwhile. */
+    private OptionalLong nextTimer() {
+        synchronized (later) {
+            Timed next = later.peek();
+            return next == null ? OptionalLong.empty() : OptionalLong.of(next.at);
         }
     }
 
@@ -154,9 +178,15 @@ final class SocketLoop implements Executor, AutoCloseable {
 
     private void runLater() {
         long now = System.nanoTime();
-        for (Timed next = later.peek(); next != null && next.at - now <= 0; next = later.peek()) {
-            later.remove();
+        for (Timed next = takeDue(now); next != null; next = takeDue(now)) {
             guarded(next.task);
+        }
+    }
+
+    private @Nullable Timed takeDue(long now) {
+        synchronized (later) {
+            Timed next = later.peek();
+            return next != null && next.at - now <= 0 ? later.remove() : null;
         }
     }
 

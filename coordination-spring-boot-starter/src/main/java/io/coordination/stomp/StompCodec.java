@@ -5,15 +5,18 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.InvalidMimeTypeException;
-import org.springframework.util.MimeTypeUtils;
 
 /** Writes frames of STOMP 1.2 as bytes, and reads their heads. */
 final class StompCodec {
 
     private static final String ESCAPED = "\\\r\n:";
     private static final String ESCAPES = "\\rnc";
+
+    /** Spring's parser is not used, as its static cache would keep the parameters that any client sends. */
+    private static final Pattern MIME_TYPE =
+            Pattern.compile("\\s*(\\*|" + HttpHead.TOKEN + "/" + HttpHead.TOKEN + ")\\s*(;.*)?", Pattern.DOTALL);
 
     private StompCodec() {}
 
@@ -90,7 +93,7 @@ final class StompCodec {
             return StompCommand.valueOf(name);
         } catch (IllegalArgumentException unknown) {
             throw BadInputException.malformed(
-                    "A frame begins with no command of STOMP: \"" + Texts.cut(Texts.printable(name), 20) + "\".");
+                    "A frame begins with no command of STOMP: \"" + Texts.cut(name, 20) + "\".");
         }
     }
 
@@ -123,11 +126,8 @@ final class StompCodec {
     }
 
     private static void requireMimeType(@Nullable String type) throws BadInputException {
-        try {
-            var unused = type == null ? null : MimeTypeUtils.parseMimeType(type);
-        } catch (InvalidMimeTypeException e) {
-            throw BadInputException.malformed(
-                    "A content-type is none: " + Texts.printable(Texts.cut(String.valueOf(type), 100)));
+        if (type != null && !MIME_TYPE.matcher(type).matches()) {
+            throw BadInputException.malformed("A content-type is none: " + Texts.cut(type, 100));
         }
     }
 }

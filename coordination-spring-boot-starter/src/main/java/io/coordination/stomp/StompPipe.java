@@ -4,7 +4,6 @@ import io.coordination.channel.Cause;
 import io.coordination.channel.Frame;
 import io.coordination.channel.Pipe;
 import java.io.IOException;
-import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,6 +51,9 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
     private volatile long lastWrite;
     private volatile @Nullable String farewell;
 
+    // On the thread of the loop
+    private long bytesBeforeAcceptance;
+
     /** @param isClient whether this process has dialed */
     StompPipe(
             Connection connection,
@@ -93,6 +95,9 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
         }
         try {
             List<MessagePacker.Packed> messages = packer.pack(batch, text);
+            if (!isClient) {
+                noteAcceptance();
+            }
             boolean isBusy = System.nanoTime() - lastWrite < BUSY_NANOS;
             send(messages, isBusy ? () -> loop.execute(written) : written);
             lastWrite = System.nanoTime();
@@ -105,6 +110,13 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
         }
     }
 
+    /** A dialer calls this only after its listener has checked the hub's frames, as any server can claim acceptance. */
+    private void noteAcceptance() {
+        if (!connection.acceptedOrClosed.isDone() && conversation.isAccepted() && !closing.get()) {
+            connection.acceptedOrClosed.complete(null);
+        }
+    }
+
     private void send(List<MessagePacker.Packed> messages, Runnable sent) {
         List<ByteBuffer> parts = new ArrayList<>(2 * messages.size());
         for (MessagePacker.Packed message : messages) {
@@ -114,7 +126,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
         }
         if (parts.isEmpty()) {
             sent.run();
-        } else if (!ended.get()) {
+        } else if (!ended.get() && !closeSent.get()) {
             connection.write(parts, failure -> {
                 if (failure == null) {
                     sent.run();
@@ -147,7 +159,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
     @Override
     public void beat(Duration interval) {
         // Somewhat early, as the way there takes time
-        loop.after(interval.multipliedBy(4).dividedBy(5), () -> {
+        connection.after(interval.multipliedBy(4).dividedBy(5), () -> {
             if (!ended.get()) {
                 if (waitingReplies.get() == 0) {
                     reply(new MessagePacker.Packed(ByteBuffer.wrap(new byte[] {'\n'}), text));
@@ -159,13 +171,33 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
 
     @Override
     public void read(ByteBuffer bytes) {
+        int count = bytes.remaining();
         try {
             webSocket.read(bytes);
-        } catch (ProtocolException e) {
-            String problem = String.valueOf(e.getMessage());
-            sendClose(WebSocketCodec.PROTOCOL_ERROR, problem);
-            broken("the other end breaks the rules of WebSockets: " + problem);
+        } catch (WebSocketCodec.Violation e) {
+            refuse(e.code, Cause.MALFORMED, "the other end breaks the rules of WebSockets: " + e.getMessage());
         }
+        noteAcceptance();
+        if (!connection.acceptedOrClosed.isDone()) {
+            bytesBeforeAcceptance += count;
+            if (bytesBeforeAcceptance > Limits.TOTAL_BYTES_BEFORE_ACCEPTANCE) {
+                refuse(
+                        WebSocketCodec.TOO_LARGE,
+                        Cause.TOO_LARGE,
+                        "the other end sent more than " + Limits.TOTAL_BYTES_BEFORE_ACCEPTANCE
+                                + " bytes before the link was accepted");
+            }
+        }
+    }
+
+    /** Fails the WebSocket: sends a close frame, and cuts the connection without waiting for the answer. */
+    private void refuse(int code, Cause cause, String reason) {
+        boolean isFirstReason = closing.compareAndSet(false, true);
+        sendClose(code, reason);
+        if (isFirstReason) {
+            guarded(() -> listener.malformed(cause, reason + "."));
+        }
+        broken(reason);
     }
 
     /** A client that sends text messages gets text messages. */
@@ -204,7 +236,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
             }
         } catch (RuntimeException e) {
             LOG.error("The link to {} is closed because of a fault in this library. Please report it.", remote(), e);
-            broken("a fault here: " + e);
+            broken("a fault here: " + Texts.reason(e.toString()));
         }
     }
 
@@ -236,7 +268,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
     private void leave(String reason, String said) {
         farewell = reason;
         sendClose(WebSocketCodec.NORMAL, said);
-        loop.after(Limits.FAREWELL, () -> broken(reason));
+        connection.after(Limits.FAREWELL, () -> broken(reason));
     }
 
     private void sendClose(int code, String reason) {

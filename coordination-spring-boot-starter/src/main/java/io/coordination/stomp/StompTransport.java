@@ -44,9 +44,9 @@ public final class StompTransport implements Transport {
     }
 
     /**
-     * Is told of each connection that was refused before there was a pipe.
+     * Is told of each connection that was refused before there was a pipe, or closed to make room for another.
      *
-     * <p>Threads: those of the hub. Blocking: must not, and must not throw.
+     * <p>Threads: that of the transport. Blocking: must not, and must not throw.
      */
     @FunctionalInterface
     public interface Refusals {
@@ -58,6 +58,7 @@ public final class StompTransport implements Transport {
     final Settings settings;
     private final Refusals refusals;
     private final SocketLoop loop;
+    private final PendingConnections pending;
     private final Dialer dialer;
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile @Nullable Tls tls;
@@ -73,7 +74,8 @@ public final class StompTransport implements Transport {
         this.refusals = refusals;
         this.tls = settings.tls() == null ? null : Tls.of(settings.tls());
         this.loop = new SocketLoop();
-        this.dialer = new Dialer(() -> tls, InetAddress::getByName, loop);
+        this.pending = new PendingConnections(refusals::refused);
+        this.dialer = new Dialer(() -> tls, InetAddress::getByName, pending, loop);
     }
 
     /**
@@ -104,6 +106,7 @@ public final class StompTransport implements Transport {
                 () -> tls,
                 acceptor,
                 refusals::refused,
+                pending,
                 loop);
     }
 

@@ -1,20 +1,19 @@
 package io.coordination.stomp;
 
+import io.coordination.runtime.LogText;
 import java.nio.charset.StandardCharsets;
-import java.util.regex.Pattern;
 
 /** Makes text of other processes fit for logs, errors and close frames. */
 final class Texts {
-
-    private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
     /** A close frame has 125 bytes, two of which are the code. */
     private static final int CLOSE_REASON_BYTES = 123;
 
     private Texts() {}
 
-    static String printable(String text) {
-        return CONTROL.matcher(text).replaceAll("?");
+    /** {@return the text as a reason for a listener: safe for a log, and short} */
+    static String reason(String text) {
+        return LogText.of(cut(text, Limits.REASON_CHARACTERS));
     }
 
     /** Does not cut within a character. */
@@ -28,14 +27,12 @@ final class Texts {
 
     static String failure(Throwable failure) {
         String message = failure.getMessage();
-        return message == null || message.isBlank()
-                ? failure.getClass().getSimpleName()
-                : cut(printable(message), Limits.REASON_CHARACTERS);
+        return message == null || message.isBlank() ? failure.getClass().getSimpleName() : reason(message);
     }
 
     /** Cut so that it fits into a close frame. */
     static String closeReason(String reason) {
-        String fits = cut(printable(reason), CLOSE_REASON_BYTES);
+        String fits = cut(LogText.of(reason), CLOSE_REASON_BYTES);
         while (fits.getBytes(StandardCharsets.UTF_8).length > CLOSE_REASON_BYTES) {
             fits = cut(fits, fits.length() - 1);
         }

@@ -1,5 +1,6 @@
 package io.coordination.stomp;
 
+import io.coordination.runtime.LogText;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -24,7 +25,9 @@ final class WebSocketCodec {
 
     // Codes of close frames
     static final int NORMAL = 1000;
-    static final int PROTOCOL_ERROR = 1002;
+    private static final int PROTOCOL_ERROR = 1002;
+    private static final int INVALID_TEXT = 1007;
+    static final int TOO_LARGE = 1009;
 
     private static final int KIND = 0x0f;
     private static final int RESERVED = 0x70;
@@ -35,9 +38,24 @@ final class WebSocketCodec {
     private static final int LENGTH_OF_EIGHT_BYTES = 127;
     private static final int LONGEST_CONTROL = 125;
     private static final int LONGEST_HEAD = 14;
+    private static final int DECODED_AT_ONCE = 512;
 
     /** Keys must not be predictable, or others could choose the bytes on the wire. */
     private static final SecureRandom KEYS = new SecureRandom();
+
+    /** The other end breaks a rule of RFC 6455. */
+    static final class Violation extends ProtocolException {
+
+        private static final long serialVersionUID = 1L;
+
+        /** For the close frame. */
+        final int code;
+
+        Violation(int code, String problem) {
+            super(problem);
+            this.code = code;
+        }
+    }
 
     interface Listener {
 
@@ -60,6 +78,8 @@ final class WebSocketCodec {
     // TEXT or BINARY within a message, otherwise 0
     private int message;
 
+    private boolean isClosed;
+
     // The frame that is being read
     private int kind;
     private boolean isLast;
@@ -73,9 +93,9 @@ final class WebSocketCodec {
         this.listener = listener;
     }
 
-    /** Takes all of these bytes, and changes them. */
-    void read(ByteBuffer bytes) throws ProtocolException {
-        while (bytes.hasRemaining()) {
+    /** Takes all of these bytes, and changes them. Ignores those after a close frame. */
+    void read(ByteBuffer bytes) throws Violation {
+        while (bytes.hasRemaining() && !isClosed) {
             if (isInPayload) {
                 takePayload(bytes);
             } else {
@@ -85,6 +105,7 @@ final class WebSocketCodec {
                 }
             }
         }
+        bytes.position(bytes.limit());
     }
 
     private int headLength() {
@@ -96,7 +117,7 @@ final class WebSocketCodec {
         return 2 + more + ((head.get(1) & MASKED) == 0 ? 0 : Integer.BYTES);
     }
 
-    private void begin() throws ProtocolException {
+    private void begin() throws Violation {
         int first = head.get(0);
         int length = head.get(1) & SHORT_LENGTH;
         boolean masked = (head.get(1) & MASKED) != 0;
@@ -126,13 +147,19 @@ final class WebSocketCodec {
         }
     }
 
-    private static void require(boolean isAllowed, String otherwise) throws ProtocolException {
+    private static void require(boolean isAllowed, String otherwise) throws Violation {
         if (!isAllowed) {
-            throw new ProtocolException(otherwise);
+            throw new Violation(PROTOCOL_ERROR, otherwise);
         }
     }
 
-    private void takePayload(ByteBuffer bytes) throws ProtocolException {
+    private static void requireUtf8(boolean isValid, String otherwise) throws Violation {
+        if (!isValid) {
+            throw new Violation(INVALID_TEXT, otherwise);
+        }
+    }
+
+    private void takePayload(ByteBuffer bytes) throws Violation {
         int size = (int) Math.min(left, bytes.remaining());
         ByteBuffer piece = bytes.slice(bytes.position(), size);
         bytes.position(bytes.position() + size);
@@ -154,7 +181,7 @@ final class WebSocketCodec {
         }
     }
 
-    private void end() throws ProtocolException {
+    private void end() throws Violation {
         isInPayload = false;
         if (kind >= CLOSE) {
             byte[] payload = new byte[control.flip().remaining()];
@@ -162,37 +189,53 @@ final class WebSocketCodec {
             if (kind == PING) {
                 listener.ping(payload);
             } else if (kind == CLOSE) {
-                require(payload.length != 1, "a reason to close has half a code");
+                isClosed = true;
                 listener.closed(closeReason(payload));
             }
         } else if (isLast) {
-            require(message == BINARY || halfCharacter.position() == 0, "a text ends within a character");
+            requireUtf8(message == BINARY || halfCharacter.position() == 0, "a text ends within a character");
             message = 0;
         }
     }
 
     /** @param payload of a close frame: nothing, or a code and perhaps a text */
-    private static String closeReason(byte[] payload) {
-        int code = payload.length == 0 ? NORMAL : ByteBuffer.wrap(payload).getShort() & 0xffff;
-        String text = payload.length == 0
-                ? ""
-                : new String(payload, Short.BYTES, payload.length - Short.BYTES, StandardCharsets.UTF_8);
+    private static String closeReason(byte[] payload) throws Violation {
+        require(payload.length != 1, "a reason to close has half a code");
+        ByteBuffer bytes = ByteBuffer.wrap(payload);
+        int code = bytes.hasRemaining() ? bytes.getShort() & 0xffff : NORMAL;
+        require(isCloseCode(code), "a close frame must not have the code " + code);
+        CharBuffer decoded = CharBuffer.allocate(bytes.remaining());
+        CoderResult result = StandardCharsets.UTF_8.newDecoder().decode(bytes, decoded, true);
+        requireUtf8(!result.isError(), "the text of a close frame must be UTF-8");
+        String text = decoded.flip().toString();
         return "the other end closed it"
                 + (code == NORMAL ? "" : ", with the WebSocket code " + code)
-                + (text.isBlank() ? "" : ": " + Texts.printable(text));
+                + (text.isBlank() ? "" : ": " + LogText.of(text));
+    }
+
+    /** The codes of section 7.4 that may be sent, and 1012 to 1014, which IANA has registered since. */
+    private static boolean isCloseCode(int code) {
+        return (code >= 1000 && code <= 1003) || (code >= 1007 && code <= 1014) || (code >= 3000 && code <= 4999);
     }
 
     /** A character may begin in one piece and end in the next. */
-    private void requireText(ByteBuffer piece) throws ProtocolException {
-        CharBuffer unused = CharBuffer.allocate(piece.remaining() + halfCharacter.capacity());
+    private void requireText(ByteBuffer piece) throws Violation {
+        CharBuffer unused = CharBuffer.allocate(DECODED_AT_ONCE);
         while (halfCharacter.position() > 0 && piece.hasRemaining()) {
-            halfCharacter.put(piece.get()).flip();
-            CoderResult result = characters.decode(halfCharacter, unused, false);
+            decode(halfCharacter.put(piece.get()).flip(), unused);
             halfCharacter.compact();
-            require(!result.isError(), "a text is no UTF-8");
         }
-        require(!characters.decode(piece, unused, false).isError(), "a text is no UTF-8");
+        decode(piece, unused);
         halfCharacter.put(piece);
+    }
+
+    /** Leaves only the bytes of an incomplete character. */
+    private void decode(ByteBuffer bytes, CharBuffer unused) throws Violation {
+        CoderResult result;
+        do {
+            result = characters.decode(bytes, unused.clear(), false);
+        } while (result.isOverflow());
+        requireUtf8(!result.isError(), "a text is no UTF-8");
     }
 
     /** The head of a frame with this payload, which a client masks. */

@@ -187,29 +187,9 @@ class BadInputTests {
     }
 
     @Test
-    void halfOpenConnectionsAreBoundedAndAcceptedOnesDoNotCountAsSuch() throws Exception {
-        RawClient accepted = RawClient.accepted(hub.door());
-        List<Socket> halfOpen = new ArrayList<>();
-        for (int i = 0; i < Limits.PIPES_BEFORE_ACCEPTANCE; i++) {
-            halfOpen.add(StuckClient.upgraded(hub.transport.port(), ""));
-        }
-        Awaitility.await().until(() -> hub.ends.size() == Limits.PIPES_BEFORE_ACCEPTANCE + 1);
-        assertIsFull();
-        assertThat(hub.refused).containsExactly(Cause.TOO_MANY);
-        accepted.send("SEND\ndestination:/coordination/x\nreceipt:r\n\n\0");
-        assertThat(accepted.next().headers()).containsEntry("receipt-id", "r");
-        for (Socket socket : halfOpen) {
-            socket.close();
-        }
-        hub.ends.stream().skip(1).forEach(TestEnd::end);
-        RawClient.accepted(hub.door()).close();
-        accepted.close();
-    }
-
-    @Test
     void aHubHasSoManyPipesAndAnEndedOneMakesRoomForOne() throws Exception {
         List<RawClient> clients = new ArrayList<>();
-        for (int i = 0; i < Limits.PIPES; i++) {
+        for (int i = 0; i < Limits.LINKS; i++) {
             clients.add(RawClient.accepted(hub.door()));
         }
         assertIsFull();

@@ -52,11 +52,11 @@ class BundleTests {
     void bundlesAreAgreedOnAndFramedAsReleased() {
         String subscribe = "SUBSCRIBE\nid:1\ndestination:/coordination/links/bundle\nack:client\n\n\0";
         String agree =
-                "MESSAGE\ndestination:/coordination/links/bundle\nsubscription:1\nmessage-id:1\ncontent-length:0\n\n\0";
+                "MESSAGE\ndestination:/coordination/links/bundle\nsubscription:1\nmessage-id:1\nack:1/0\ncontent-length:0\n\n\0";
         String body = new String(HexFormat.of().parseHex(GOLDEN), StandardCharsets.ISO_8859_1);
         String fromDialer = "SEND\ndestination:/coordination/links/bundle\ncontent-length:33\n\n" + body + "\0";
         String fromHub =
-                "MESSAGE\ndestination:/coordination/links/bundle\nsubscription:1\nmessage-id:2\ncontent-length:33\n\n"
+                "MESSAGE\ndestination:/coordination/links/bundle\nsubscription:1\nmessage-id:2\nack:2/300\ncontent-length:33\n\n"
                         + body + "\0";
         DialerConversation dialer = new DialerConversation("localhost");
         HubConversation hub = new HubConversation();
@@ -81,6 +81,11 @@ class BundleTests {
                 .containsExactly(subscribe, agree, fromDialer, fromHub);
         assertThat(atDialer.frames).endsWith(FRAMES.toArray(Frame[]::new));
         assertThat(atHub.frames).endsWith(FRAMES.toArray(Frame[]::new));
+
+        // The bundles of release 0.2 have no ack header
+        atDialer.frames.clear();
+        atDialer.read(fromHub.replace("ack:2/300\n", "").getBytes(StandardCharsets.ISO_8859_1));
+        assertThat(atDialer.frames).isEqualTo(FRAMES);
     }
 
     private static byte[] written(Conversation conversation, Frame... frames) {
@@ -103,6 +108,7 @@ class BundleTests {
     /** By the bundles and frames that a dialer says to a hub. */
     private static List<Frame> arrived(List<Frame> frames) throws BadInputException {
         DialerConversation dialer = new DialerConversation("localhost");
+        dialer.receive(StompFrame.of(StompCommand.RECEIPT).with("receipt-id", "proof"), new Hearing(dialer));
         dialer.receive(
                 StompFrame.of(StompCommand.MESSAGE).with("destination", Bundle.DESTINATION), new Hearing(dialer));
         HubConversation hub = new HubConversation();

@@ -100,7 +100,7 @@ class ConversationTests {
             case 0 -> new Frame.Acknowledged(1 + random.nextInt(1_000_000));
             case 1 -> new Frame.Ping(random.nextLong());
             case 2 -> new Frame.Pong(random.nextLong(), random.nextLong());
-            case 3 -> new Frame.Refused("a\nb:c\\d\0\r\n" + NASTY + random.nextInt());
+            case 3 -> new Frame.Refused("a:c\\d" + NASTY + random.nextInt());
             default -> {
                 byte[] body = new byte[random.nextInt(random.nextInt(20) == 0 ? Body.LONGEST + 1 : 200)];
                 random.nextBytes(body);
@@ -230,7 +230,29 @@ class ConversationTests {
     void anErrorWithoutABodyHasItsReasonInTheHeader() {
         atDialer.read(bytes("ERROR\nmessage:one\\ntwo\n\n\0ERROR\n\n\0"));
         assertThat(atDialer.frames)
-                .containsExactly(new Frame.Refused("one\ntwo"), new Frame.Refused("no reason was given"));
+                .containsExactly(new Frame.Refused("one?two"), new Frame.Refused("no reason was given"));
+    }
+
+    @Test
+    void theReasonOfTheOtherEndCannotForgeALogLine() {
+        accept();
+        Frame forged = new Frame.Refused("bye\r\nERROR\u2028forged\u202e\0");
+        fromDialer(forged);
+        fromHub(forged);
+
+        assertThat(atHub.frames).endsWith(new Frame.Refused("bye??ERROR?forged??"));
+        assertThat(atDialer.frames).endsWith(new Frame.Refused("bye??ERROR?forged??"));
+    }
+
+    @Test
+    void aBundleBeforeAcceptanceIsRefused() {
+        fromDialer(new Frame.Hello(Greeting.of(Map.of())));
+        atHub.read(bytes("SEND\ndestination:" + Bundle.DESTINATION + "\n\n\0"));
+        atDialer.read(bytes("MESSAGE\ndestination:" + Bundle.DESTINATION + "\n\n\0"));
+
+        assertThat(List.of(atHub.complaints, atDialer.complaints))
+                .allSatisfy(complaints ->
+                        assertThat(complaints).singleElement().asString().contains("A bundle must not"));
     }
 
     private static byte[] bytes(String text) {

@@ -119,6 +119,7 @@ class DialerTests {
                     }
                     return InetAddress.getLoopbackAddress();
                 },
+                new PendingConnections((cause, reason, remote) -> {}),
                 loop);
         try (TestHub hub = TestHub.trusting()) {
             TestEnd away = TestEnd.dialing();

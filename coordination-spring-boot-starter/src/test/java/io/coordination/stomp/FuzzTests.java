@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.channel.Cause;
 import io.coordination.channel.Frame;
 import io.coordination.channel.Greeting;
+import io.coordination.runtime.LogText;
 import java.io.ByteArrayOutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -15,14 +18,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Bad input, a lot of it, against the reading of both ends. Each input is read at once and again in pieces; both have to come to
- * the same, nothing may be thrown, and no more may be kept than is allowed. With {@code -Dcoordination.fuzz.inputs=1000000} for
+ * the same, nothing may be thrown, and no more memory may be retained than is allowed. With {@code -Dcoordination.fuzz.inputs=1000000} for
  * longer, {@code -Dcoordination.fuzz.seed=N} for others.
  */
 class FuzzTests {
@@ -31,6 +38,8 @@ class FuzzTests {
 
     private static final int INPUTS = Integer.getInteger("coordination.fuzz.inputs", 40_000);
     private static final long SEED = Long.getLong("coordination.fuzz.seed", 20_261_124);
+
+    private static final int SMALL_OBJECTS_BYTES = 8 * 1024;
 
     private static final String CONNECT = "CONNECT\naccept-version:1.2\nhost:x\n\n\0";
     private static final String PROVE = "SEND\ndestination:/coordination/proof\nreceipt:proof\n\n\0"
@@ -56,18 +65,19 @@ class FuzzTests {
             ByteBuffer piece = ByteBuffer.wrap(bytes, from, to - from);
             reader.read(piece);
             assertThat(piece.hasRemaining()).isFalse();
-            assertThat(reader.kept())
-                    .isLessThanOrEqualTo(
-                            conversation.isAccepted()
-                                    ? Limits.HEAD_BYTES + Limits.BODY_BYTES + 1
-                                    : Limits.BYTES_BEFORE_ACCEPTANCE);
+        }
+
+        void checkRetainedMemory() {
+            // The buffer for the longest frame is a power of two
+            int frame = conversation.isAccepted() ? 3 * Limits.BODY_BYTES : 2 * Limits.BYTES_BEFORE_ACCEPTANCE;
+            assertThat(Reachable.from(reader, this).bytes()).isLessThan(frame + SMALL_OBJECTS_BYTES);
         }
 
         @Override
         public void malformed(Cause cause, String reason) {
             assertThat(deaf).as("complaints after the one that ended it").isFalse();
             assertThat(reason).isNotBlank().hasSizeLessThan(600);
-            assertThat(reason.chars()).noneMatch(Character::isISOControl);
+            assertThat(reason).isEqualTo(LogText.of(reason));
             deaf = cause != Cause.DESTINATION;
             conversation
                     .toStomp(new Frame.Refused(reason))
@@ -79,6 +89,11 @@ class FuzzTests {
         @Override
         public void received(List<Frame> frames) {
             assertThat(deaf).isFalse();
+            frames.forEach(frame -> {
+                if (frame instanceof Frame.Refused refused) {
+                    assertThat(refused.reason()).isEqualTo(LogText.of(refused.reason()));
+                }
+            });
             events.addAll(frames);
         }
 
@@ -150,6 +165,71 @@ class FuzzTests {
         assertThat(census.keySet()).contains("MALFORMED", "TOO_LARGE", "TOO_MANY", "DESTINATION", "VERSION");
     }
 
+    @Test
+    void aHubRetainsLittleForOpenConnectionsAndNothingForClosedOnes() throws Exception {
+        Random random = new Random(SEED);
+        try (SocketLoop loop = new SocketLoop()) {
+            RefusalListener ignored = (cause, reason, remote) -> {};
+            InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+            Hub hub = new Hub(address, () -> null, TestEnd::silent, ignored, new PendingConnections(ignored), loop);
+            for (int round = 0; round < INPUTS / 2_000; round++) {
+                List<BareClient> clients = new ArrayList<>();
+                for (int i = 1; i < Limits.PENDING_CONNECTIONS; i++) {
+                    clients.add(new BareClient(hub.port, connectionInput(random)));
+                }
+                // The hub takes connections in order, so it has read the others when it answers this one
+                BareClient.answerTo(hub.port, "GET / HTTP/1.1\r\n\r\n");
+                assertThat(onLoop(loop, () -> sizesOfConnections(hub, loop)))
+                        .as("round %d of seed %d", round, SEED)
+                        .allMatch(bytes -> bytes < MemoryBoundTests.CONNECTION_BYTES);
+                for (BareClient client : clients) {
+                    client.close();
+                }
+                Supplier<List<Connection>> retained = () -> Reachable.from(hub).all(Connection.class);
+                Awaitility.await()
+                        .pollInterval(Duration.ofMillis(1))
+                        .until(() -> onLoop(loop, retained).stream().allMatch(Connection::isClosed));
+                assertThat(onLoop(loop, retained))
+                        .as("round %d of seed %d", round, SEED)
+                        .isEmpty();
+            }
+            hub.close();
+        }
+    }
+
+    private static List<Long> sizesOfConnections(Hub hub, SocketLoop loop) {
+        Reachable all = Reachable.from(hub);
+        assertThat(all.all(ByteBuffer.class))
+                .filteredOn(ByteBuffer::isDirect)
+                .as("the buffer of the loop")
+                .hasSize(1);
+        return all.all(Connection.class).stream()
+                .map(connection -> Reachable.from(connection, hub, loop).bytes())
+                .toList();
+    }
+
+    /** Runs after the tasks that wait. */
+    private static <T> T onLoop(SocketLoop loop, Supplier<T> look) {
+        return CompletableFuture.supplyAsync(look, loop).join();
+    }
+
+    /** A request and messages, each perhaps damaged. */
+    private String connectionInput(Random random) {
+        String headers = IntStream.range(0, random.nextInt(1_200))
+                .mapToObj(i -> Integer.toString(i, 36) + ":1\r\n")
+                .collect(Collectors.joining());
+        String request = BareClient.UPGRADE.replace("Host", headers + "Host");
+        String connect = random.nextBoolean() ? "CONNECT\naccept-version:1.2\nheart-beat:0,60000\n\n\0" : "";
+        String message = BareClient.message(connect + new String(input(random), StandardCharsets.ISO_8859_1));
+        return sometimesMutated(request, random) + sometimesMutated(message, random);
+    }
+
+    private String sometimesMutated(String bytes, Random random) {
+        return random.nextInt(3) > 0
+                ? bytes
+                : new String(mutated(bytes.getBytes(StandardCharsets.ISO_8859_1), random), StandardCharsets.ISO_8859_1);
+    }
+
     private void check(byte[] input, Supplier<Reading> state, Random random) {
         Reading whole = state.get();
         whole.read(input, 0, input.length);
@@ -160,6 +240,7 @@ class FuzzTests {
             pieces.read(input, at, end);
             at = end;
         }
+        pieces.checkRetainedMemory();
         assertThat(pieces.events).isEqualTo(whole.events);
         whole.events.forEach(this::count);
         whole.events.forEach(this::sayAgain);

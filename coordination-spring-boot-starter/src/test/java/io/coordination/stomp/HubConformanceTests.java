@@ -124,8 +124,8 @@ class HubConformanceTests {
             assertThat(content)
                     .isEqualTo("MESSAGE\ndestination:/coordination/tell\ncoordination-number:5\nsubscription:0\n"
                             + "message-id:1\nack:5\ncontent-length:5\n\nhello\0"
-                            + "MESSAGE\ndestination:/coordination/tell\nsubscription:0\nmessage-id:2\ncontent-length:7\n\ncontrol\0"
-                            + "MESSAGE\ndestination:/coordination/ping\ncoordination-stamp:9\nsubscription:0\nmessage-id:3\n"
+                            + "MESSAGE\ndestination:/coordination/tell\nsubscription:0\nmessage-id:2\nack:2/5\ncontent-length:7\n\ncontrol\0"
+                            + "MESSAGE\ndestination:/coordination/ping\ncoordination-stamp:9\nsubscription:0\nmessage-id:3\nack:3/5\n"
                             + "content-length:0\n\n\0");
             end.received.clear();
             client.send("ACK\nid:5\n\n\0");
@@ -173,6 +173,7 @@ class HubConformanceTests {
                 "UNSUBSCRIBE\n\n\0",
                 "ACK\nid:x\n\n\0",
                 "ACK\nid:0\n\n\0",
+                "ACK\nid:1/x\n\n\0",
                 "ACK\n\n\0",
                 "NACK\nid:1\n\n\0",
                 "BEGIN\ntransaction:t\n\n\0",

@@ -119,6 +119,7 @@ class WebSocketCodecTests {
         "028000000000828000000000, 'a message begins within another, or goes on without one'",
         "82ffffffffffffffffff00000000, a frame has a length below 0",
         "88810000000000, a reason to close has half a code",
+        "88830000000003e8c3, the text of a close frame must be UTF-8",
         "818100000000ff, a text is no UTF-8",
         "818100000000c3, a text ends within a character"
     })
@@ -126,6 +127,41 @@ class WebSocketCodecTests {
         assertThatThrownBy(() -> read(HexFormat.of().parseHex(hex), 100))
                 .isInstanceOf(ProtocolException.class)
                 .hasMessage(problem);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 999, 1004, 1005, 1006, 1015, 2999, 5000, 65_535})
+    void aReservedCloseCodeIsRefused(int code) {
+        assertThatThrownBy(() -> read(close(code), 100)).hasMessage("a close frame must not have the code " + code);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1001, 1003, 1007, 1014, 3000, 4999})
+    void nothingIsReadAfterACloseFrame(int code) throws Exception {
+        ByteArrayOutputStream frames = new ByteArrayOutputStream();
+        frames.writeBytes(close(code));
+        frames.writeBytes(frame(0x89, new byte[1], 1));
+        frames.writeBytes(frame(0x82, new byte[1], 1));
+
+        Notes notes = read(frames.toByteArray(), 100);
+
+        assertThat(notes.told).containsExactly("the other end closed it, with the WebSocket code " + code);
+        assertThat(notes.data.size()).isZero();
+    }
+
+    private static byte[] close(int code) {
+        return frame(0x88, ByteBuffer.allocate(2).putShort((short) code).array(), 1);
+    }
+
+    @Test
+    void aLongTextIsCheckedToItsEnd() throws Exception {
+        byte[] text = "a\ud83d\ude00".repeat(2_000).getBytes(StandardCharsets.UTF_8);
+        assertThat(read(frame(0x81, text, 1), 100_000).data.toByteArray()).isEqualTo(text);
+
+        text[text.length - 5] = (byte) 0xff;
+        assertThatThrownBy(() -> read(frame(0x81, text, 1), 100_000))
+                .isInstanceOfSatisfying(
+                        WebSocketCodec.Violation.class, e -> assertThat(e.code).isEqualTo(1007));
     }
 
     @Test

@@ -1,0 +1,60 @@
+package io.coordination.stomp;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ByteChannel;
+
+/** The socket under TLS. It counts the bytes that arrive until the handshake has ended. */
+final class MeteredSocket implements ByteChannel {
+
+    @FunctionalInterface
+    interface Check {
+
+        /** Called before TLS parses the new bytes, on the thread of the loop. Throws to fail the read. */
+        void received(MeteredSocket socket) throws IOException;
+    }
+
+    private final ByteChannel socket;
+    private final Check check;
+    private volatile boolean isInHandshake = true;
+    private int received;
+
+    MeteredSocket(ByteChannel socket, Check check) {
+        this.socket = socket;
+        this.check = check;
+    }
+
+    /** {@return the bytes received so far; 0 after the handshake} */
+    int handshakeBytes() {
+        return isInHandshake ? received : 0;
+    }
+
+    void endHandshake() {
+        isInHandshake = false;
+    }
+
+    @Override
+    public int read(ByteBuffer bytes) throws IOException {
+        int count = socket.read(bytes);
+        if (count > 0 && isInHandshake) {
+            received += count;
+            check.received(this);
+        }
+        return count;
+    }
+
+    @Override
+    public int write(ByteBuffer bytes) throws IOException {
+        return socket.write(bytes);
+    }
+
+    @Override
+    public boolean isOpen() {
+        return socket.isOpen();
+    }
+
+    @Override
+    public void close() throws IOException {
+        socket.close();
+    }
+}

@@ -1,0 +1,76 @@
+package io.coordination.stomp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.channel.Frame;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A client of STOMP 1.2 may acknowledge any message, and with it the earlier ones of its subscription. */
+class AcknowledgementsTests {
+
+    private static final String ALL = "SUBSCRIBE\nid:0\ndestination:/coordination/*\nack:client\nreceipt:s\n\n\0";
+
+    private final TestHub hub = TestHub.trusting();
+
+    @AfterEach
+    void close() {
+        hub.close();
+    }
+
+    @Test
+    void anAckOfControlCoversTheEarlierDataOfItsSubscriptionOnce() {
+        try (RawClient client = RawClient.accepted(hub.door())) {
+            client.send(ALL).next();
+            client.send("SUBSCRIBE\nid:1\ndestination:/coordination/other\nack:client\nreceipt:t\n\n\0")
+                    .next();
+            TestEnd end = hub.nextEnd();
+            String beforeData = ackOf(client, end, new Frame.Ping(1));
+            String data = ackOf(client, end, TestEnd.message(1, "tell", "data"));
+            String otherSubscription = ackOf(client, end, TestEnd.message(0, "other", "control"));
+            String afterData = ackOf(client, end, TestEnd.message(0, "tell", "control"));
+            String laterData = ackOf(client, end, TestEnd.message(2, "tell", "data"));
+            String afterLaterData = ackOf(client, end, new Frame.Ping(2));
+
+            assertThat(acknowledged(client, end, beforeData, otherSubscription)).isEmpty();
+            assertThat(acknowledged(client, end, afterData, afterData, data))
+                    .containsExactly(new Frame.Acknowledged(1));
+            assertThat(acknowledged(client, end, laterData, afterLaterData)).containsExactly(new Frame.Acknowledged(2));
+        }
+    }
+
+    @Test
+    void anAckOfABundleCoversItsData() {
+        try (RawClient client = RawClient.accepted(hub.door())) {
+            String empty = client.send("SUBSCRIBE\nid:1\ndestination:" + Bundle.DESTINATION + "\nack:client\n\n\0")
+                    .next()
+                    .headers()
+                    .get("ack");
+            TestEnd end = hub.nextEnd();
+            String bundle = ackOf(client, end, TestEnd.message(1, "tell", "data"));
+
+            assertThat(acknowledged(client, end, empty)).isEmpty();
+            assertThat(acknowledged(client, end, bundle)).containsExactly(new Frame.Acknowledged(1));
+            // The same acknowledgement as an entry of a bundle
+            client.send("SEND\ndestination:" + Bundle.DESTINATION + "\nreceipt:r\n\n\2\1\0")
+                    .next();
+            assertThat(end.received).containsExactly(new Frame.Acknowledged(1));
+        }
+    }
+
+    private static String ackOf(RawClient client, TestEnd end, Frame frame) {
+        end.say(frame);
+        return client.next().headers().get("ack");
+    }
+
+    /** Acknowledges these ids, and returns the frames that the link gets. */
+    private static List<Frame> acknowledged(RawClient client, TestEnd end, String... ids) {
+        end.received.clear();
+        for (String id : ids) {
+            assertThat(client.send("ACK\nid:" + id + "\nreceipt:r\n\n\0").next().command())
+                    .isEqualTo("RECEIPT");
+        }
+        return List.copyOf(end.received);
+    }
+}

@@ -1,0 +1,79 @@
+package io.coordination.stomp;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.ByteBuffer;
+
+/** A client on loopback that sends any bytes. Each character of its strings is one byte. */
+final class BareClient implements AutoCloseable {
+
+    static final String UPGRADE =
+            "GET /coordination HTTP/1.1\r\nHost: here\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
+                    + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n"
+                    + "Sec-WebSocket-Protocol: v12.stomp\r\n\r\n";
+
+    private final Socket socket;
+
+    BareClient(int port, String input) throws IOException {
+        socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        socket.setSoTimeout(20_000);
+        try {
+            socket.getOutputStream().write(input.getBytes(ISO_8859_1));
+        } catch (SocketException reset) {
+            // The hub has refused the first part
+        }
+    }
+
+    /** Sends the input and its end, and returns all that the hub answers. */
+    static String answerTo(int port, String input) throws IOException {
+        try (BareClient client = new BareClient(port, input)) {
+            try {
+                client.socket.shutdownOutput();
+            } catch (SocketException reset) {
+                // The hub has refused the input
+            }
+            return client.readToTheEnd();
+        }
+    }
+
+    /** A binary message with a mask of zeros. */
+    static String message(String payload) {
+        return frame(0x82, payload);
+    }
+
+    /** A frame of WebSocket with this first byte, and a mask of zeros. */
+    static String frame(int first, String payload) {
+        ByteBuffer head = ByteBuffer.allocate(14).put((byte) first);
+        if (payload.length() < 126) {
+            head.put((byte) (0x80 | payload.length()));
+        } else if (payload.length() <= 0xffff) {
+            head.put((byte) 0xfe).putShort((short) payload.length());
+        } else {
+            head.put((byte) 0xff).putLong(payload.length());
+        }
+        return ISO_8859_1.decode(head.putInt(0).flip()) + payload;
+    }
+
+    /** Reads until the hub has closed or reset the connection. */
+    String readToTheEnd() throws IOException {
+        StringBuilder answer = new StringBuilder();
+        byte[] bytes = new byte[4_096];
+        try {
+            for (int count; (count = socket.getInputStream().read(bytes)) >= 0; ) {
+                answer.append(new String(bytes, 0, count, ISO_8859_1));
+            }
+        } catch (SocketException reset) {
+            // The hub has closed it before it has read all
+        }
+        return answer.toString();
+    }
+
+    @Override
+    public void close() throws IOException {
+        socket.close();
+    }
+}

@@ -1,0 +1,108 @@
+package io.coordination.stomp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import io.coordination.ProcessId;
+import io.coordination.channel.PeerChannel;
+import io.coordination.channel.PeerChannelBuilder;
+import io.coordination.channel.Secret;
+import io.coordination.runtime.SystemScheduler;
+import io.coordination.runtime.SystemTimeSource;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.lang.management.BufferPoolMXBean;
+import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.ssl.SslBundle;
+
+/** A process with only a channel and its port, and with little memory. It exits when it runs out of heap. */
+final class CappedHub implements AutoCloseable {
+
+    private static final String ANSWER = "answer ";
+
+    final int port;
+    final List<String> log = new ArrayList<>();
+    private final Process process;
+    private final BufferedReader output;
+
+    /** @param keyStore none, or the file of the certificate that the hub shows and trusts */
+    CappedHub(int heapMebibytes, String... keyStore) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx" + heapMebibytes + "m",
+                "-XX:MaxDirectMemorySize=1m",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-XX:+UseSerialGC",
+                "-XX:MarkSweepAlwaysCompactCount=1",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                CappedHub.class.getName()));
+        command.addAll(List.of(keyStore));
+        process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        output = process.inputReader();
+        port = (int) nextAnswer();
+    }
+
+    /** {@return the bytes of heap and direct memory that are in use after a garbage collection} */
+    long retained() throws IOException {
+        process.getOutputStream().write(0);
+        process.getOutputStream().flush();
+        return nextAnswer();
+    }
+
+    private long nextAnswer() throws IOException {
+        while (true) {
+            String line = output.readLine();
+            assertThat(line).as("the output of a hub that has logged %s", log).isNotNull();
+            if (line.startsWith(ANSWER)) {
+                return Long.parseLong(line.substring(ANSWER.length()));
+            }
+            log.add(line);
+        }
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly();
+    }
+
+    public static void main(String[] keyStore) throws Exception {
+        ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.INFO);
+        SslBundle tls = null;
+        if (keyStore.length > 0) {
+            KeyStore key = KeyStore.getInstance(new File(keyStore[0]), Certificates.PASSWORD.toCharArray());
+            tls = Certificates.bundle(key, Certificates.trusting(key));
+        }
+        AtomicReference<PeerChannel> channel = new AtomicReference<>();
+        StompTransport transport = new StompTransport(
+                new StompTransport.Settings(0, InetAddress.getLoopbackAddress(), tls),
+                (cause, reason, remote) -> channel.get().refused(cause, reason, remote));
+        SystemTimeSource time = new SystemTimeSource();
+        channel.set(new PeerChannelBuilder(new ProcessId("hub", 1), transport, time, new SystemScheduler(time))
+                .members(Map.of("hub", URI.create("ws://localhost")))
+                .secret(Secret.of("only the hub knows this secret"))
+                .build());
+        channel.get().start();
+        System.out.println(ANSWER + transport.port());
+        while (System.in.read() >= 0) {
+            System.gc();
+            long heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+            long direct = ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+                    .mapToLong(BufferPoolMXBean::getMemoryUsed)
+                    .sum();
+            System.out.println(ANSWER + (heap + direct));
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.coordination.stomp;
+
+import static io.coordination.stomp.BareClient.UPGRADE;
+import static io.coordination.stomp.BareClient.frame;
+import static io.coordination.stomp.BareClient.message;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Checks the sum in {@code docs/wire.md} against the memory that a process retains for clients that never authenticate. */
+class MemoryBoundTests {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MemoryBoundTests.class);
+
+    /**
+     * For one connection: the head and body of a frame; a greeting, at two bytes a character; the frames that wait to be written; and
+     * subscriptions, receipts and all small objects.
+     */
+    static final int CONNECTION_BYTES =
+            2 * Limits.BYTES_BEFORE_ACCEPTANCE + 2 * Limits.HEAD_BYTES + 2 * Limits.BYTES_BEFORE_ACCEPTANCE + 16 * 1024;
+
+    private static final String CONNECT =
+            "CONNECT\naccept-version:1.2\nheart-beat:0,60000\ncoordination-cluster:default\n"
+                    + "coordination-node:other\ncoordination-incarnation:1\ncoordination-versions:1\ncoordination-clock:0\n"
+                    + "coordination-nonce:n\n";
+
+    @Test
+    void refusedAndIdleClientsStayWithinTheBound() throws IOException {
+        String headers = repeated(1_000, i -> Integer.toString(i, 36) + ":1\r\n");
+        // One character outside of Latin-1 doubles the size of a string
+        String greeting =
+                CONNECT + repeated(24, i -> "coordination-" + i + ":%C4%80" + "x".repeat(305) + "\n") + "\n\0";
+        String subscriptions = repeated(
+                6,
+                i -> "SUBSCRIBE\nack:client\nreceipt:" + "r".repeat(128) + "\nid:" + "i".repeat(127) + i
+                        + "\ndestination:/coordination/" + "d".repeat(113) + i + "\n\n\0");
+        String unfinished = "SEND\na:" + "b".repeat(8_000) + "\ncontent-length:8192\n\n" + "c".repeat(8_000);
+        String parameters = repeated(1_200, i -> ";" + Integer.toString(i, 36) + "=1");
+
+        try (CappedHub hub = new CappedHub(16)) {
+            assertThat(BareClient.answerTo(hub.port, UPGRADE + message(greeting + subscriptions + unfinished)))
+                    .contains("CONNECTED", "RECEIPT")
+                    .doesNotContain("ERROR");
+            long limit = hub.retained() + Limits.PENDING_CONNECTIONS * CONNECTION_BYTES;
+
+            check(hub, limit, "silence", i -> "");
+            check(hub, limit, "unfinished headers", i -> "GET / HTTP/1.1\r\n" + headers);
+            check(hub, limit, "refused headers", i -> "GET / HTTP/1.1\r\n" + headers + "\r\n");
+            check(
+                    hub,
+                    limit,
+                    "the largest handshake",
+                    i -> UPGRADE.replace("Host", headers + "Host") + message(greeting + subscriptions + unfinished));
+            check(
+                    hub,
+                    limit,
+                    "content types",
+                    i -> UPGRADE + message(CONNECT + "content-type:a/b" + i + parameters + "\n\n\0"));
+            check(
+                    hub,
+                    limit,
+                    "wrong proofs",
+                    i -> UPGRADE + message(greeting + "SEND\ndestination:/coordination/proof\nreceipt:p\n\n\0"));
+            check(hub, limit, "long text", i -> UPGRADE + frame(0x81, "\n".repeat(200_000)));
+        }
+    }
+
+    /** Sends each input on many connections that end at once, and then on as many open ones as the hub takes. */
+    static void check(CappedHub hub, long limit, String kind, IntFunction<String> input) throws IOException {
+        for (int i = 0; i < 2 * Limits.PENDING_CONNECTIONS; i++) {
+            BareClient.answerTo(hub.port, input.apply(i));
+        }
+        List<BareClient> open = new ArrayList<>();
+        for (int i = 1; i < Limits.PENDING_CONNECTIONS; i++) {
+            open.add(new BareClient(hub.port, input.apply(i)));
+        }
+        // The hub takes connections in order, so it has read the others when it answers this one
+        BareClient.answerTo(hub.port, "GET / HTTP/1.1\r\n\r\n");
+        long retained = hub.retained();
+        for (BareClient client : open) {
+            client.close();
+        }
+        LOG.info("{}: {} KiB below the bound", kind, (limit - retained) / 1024);
+        assertThat(retained).as(kind).isLessThan(limit);
+        assertThat(hub.log).as(kind).noneMatch(line -> line.contains("ERROR") || line.contains("\tat "));
+    }
+
+    private static String repeated(int count, IntFunction<String> part) {
+        return IntStream.range(0, count).mapToObj(part).collect(Collectors.joining());
+    }
+}
