@@ -180,7 +180,7 @@ final class Dialer {
                 var channel = !isSecure
                         ? opened
                         : (certificates == null ? Tls.ofThisJvm() : certificates)
-                                .client(opened, target.getHost(), port);
+                                .client(metered, target.getHost(), port);
                 boolean isMutual = isSecure && certificates != null;
                 String remote = LogText.of(target.toString());
                 connection = new Connection(loop, opened, channel, remote, isMutual, reads -> this);

@@ -118,7 +118,7 @@ final class Hub {
             String remote = from.getAddress().getHostAddress() + ":" + from.getPort();
             Tls certificates = tls.get();
             MeteredSocket metered = pending.meter(socket);
-            var channel = certificates == null ? socket : certificates.server(socket);
+            var channel = certificates == null ? socket : certificates.server(metered);
             Connection connection =
                     new Connection(loop, socket, channel, remote, certificates != null, IncomingRequest::new);
             pending.add(connection, metered, Optional.of(from.getAddress()));

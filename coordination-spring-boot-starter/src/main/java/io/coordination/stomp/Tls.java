@@ -1,7 +1,6 @@
 package io.coordination.stomp;
 
 import io.coordination.channel.LinkException;
-import java.nio.channels.SocketChannel;
 import java.security.NoSuchAlgorithmException;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -47,14 +46,17 @@ record Tls(SSLContext context, SslOptions options) {
         }
     }
 
-    TlsChannel client(SocketChannel socket, String host, int port) {
+    TlsChannel client(MeteredSocket socket, String host, int port) {
         SSLEngine engine = configured(context.createSSLEngine(host, port), true);
-        return ClientTlsChannel.newBuilder(socket, engine).build();
+        return ClientTlsChannel.newBuilder(socket, engine)
+                .withSessionInitCallback(session -> socket.endHandshake())
+                .build();
     }
 
-    TlsChannel server(SocketChannel socket) {
+    TlsChannel server(MeteredSocket socket) {
         return ServerTlsChannel.newBuilder(socket, context)
                 .withEngineFactory(certificates -> configured(certificates.createSSLEngine(), false))
+                .withSessionInitCallback(session -> socket.endHandshake())
                 .build();
     }
 

@@ -1,0 +1,133 @@
+package io.coordination.stomp;
+
+import static io.coordination.stomp.MemoryBoundTests.check;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.channel.Cause;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.security.auth.x500.X500Principal;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.ssl.SslBundle;
+
+/** As {@link MemoryBoundTests}, for a hub with an SSL bundle and clients without a certificate. */
+class TlsMemoryBoundTests {
+
+    /** The JDK keeps about so many bytes for each byte of a hello that lists empty names, the worst input that is known. */
+    private static final int EXPANSION = 32;
+
+    private static final int AUTHORITIES = 47;
+    private static final int KEY_SHARES = 51;
+    private static final int RECORD_BYTES = 16 * 1024;
+
+    private static Path keyFile;
+    private static SslBundle bundle;
+
+    @BeforeAll
+    static void createCertificate(@TempDir Path folder) throws Exception {
+        Certificates certificates = new Certificates(folder);
+        KeyStore key = certificates.key("hub");
+        keyFile = certificates.file("hub");
+        bundle = Certificates.bundle(key, Certificates.trusting(key));
+    }
+
+    @Test
+    void unfinishedHandshakesStayWithinTheBound() throws Exception {
+        String hello = hello(AUTHORITIES, "00023000", 1);
+        String authorities = hello(AUTHORITIES, "00023000", 7_500);
+        String fewAuthorities = hello(AUTHORITIES, "00023000", 900);
+        String keyShares = hello(KEY_SHARES, "0100000100", 6_000);
+
+        try (CappedHub hub = new CappedHub(32, keyFile.toString())) {
+            assertThat(BareClient.answerTo(hub.port, hello))
+                    .as("a server's hello")
+                    .startsWith("\26");
+            long limit = hub.retained()
+                    + Limits.PENDING_CONNECTIONS * MemoryBoundTests.CONNECTION_BYTES
+                    + EXPANSION * Limits.TLS_HANDSHAKE_BYTES;
+
+            check(hub, limit, "plain HTTP", i -> BareClient.UPGRADE);
+            check(hub, limit, "a record that is too long", i -> "\26\3\3\177\0" + "\1".repeat(20_000));
+            check(hub, limit, "half a hello", i -> authorities.substring(0, 30_000));
+            check(hub, limit, "a hello", i -> hello);
+            check(hub, limit, "many authorities", i -> authorities);
+            check(hub, limit, "few authorities", i -> fewAuthorities);
+            check(hub, limit, "many key shares", i -> keyShares);
+        }
+    }
+
+    @Test
+    void theLargestHandshakesAreClosedAndCountedWhileAnInstanceLinks() throws Exception {
+        String large = hello(AUTHORITIES, "00023000", 7_500);
+        List<BareClient> clients = new ArrayList<>();
+        try (TestHub hub = new TestHub(TestEnd::trusting, bundle)) {
+            for (int i = 0; i <= Limits.TLS_HANDSHAKE_BYTES / large.length(); i++) {
+                clients.add(new BareClient(hub.transport.port(), large));
+            }
+            Awaitility.await().until(() -> hub.refused.contains(Cause.TOO_LARGE));
+
+            TestEnd end = TestEnd.dialing();
+            hub.transport.dial(hub.address(), end);
+            assertThat(end.pipe().isMutuallyAuthenticated()).isTrue();
+        } finally {
+            for (BareClient client : clients) {
+                client.close();
+            }
+        }
+    }
+
+    /** The records of the JDK's ClientHello, with so many more entries in the list of one extension. */
+    private static String hello(int extension, String entryInHex, int count) throws Exception {
+        ByteBuffer hello = helloOfTheJdk();
+        // After the heads of record and message, version and random: session id, cipher suites, compression
+        int at = 5 + 4 + 2 + 32;
+        at += 1 + hello.get(at);
+        at += 2 + hello.getShort(at);
+        at += 1 + hello.get(at);
+        String bytes = ISO_8859_1.decode(hello.duplicate()).toString();
+        StringBuilder others = new StringBuilder();
+        // A server answers only if the list has the issuer of its certificate
+        String list = extension == AUTHORITIES
+                ? withLength(new String(new X500Principal("CN=hub").getEncoded(), ISO_8859_1))
+                : "";
+        for (int next = at + 2, end; next < bytes.length(); next = end) {
+            end = next + 4 + hello.getShort(next + 2);
+            if (hello.getShort(next) == extension) {
+                list = bytes.substring(next + 6, end);
+            } else {
+                others.append(bytes, next, end);
+            }
+        }
+        list += new String(HexFormat.of().parseHex(entryInHex), ISO_8859_1).repeat(count);
+        String extensions = others + "\0" + (char) extension + withLength(withLength(list));
+        String message = "\1\0" + withLength(bytes.substring(5 + 4, at) + withLength(extensions));
+        StringBuilder records = new StringBuilder();
+        for (int i = 0; i < message.length(); i += RECORD_BYTES) {
+            records.append("\26\3\3")
+                    .append(withLength(message.substring(i, Math.min(message.length(), i + RECORD_BYTES))));
+        }
+        return records.toString();
+    }
+
+    private static ByteBuffer helloOfTheJdk() throws Exception {
+        SSLEngine engine = SSLContext.getDefault().createSSLEngine();
+        engine.setUseClientMode(true);
+        ByteBuffer hello = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
+        engine.wrap(ByteBuffer.allocate(0), hello);
+        return hello.flip();
+    }
+
+    private static String withLength(String bytes) {
+        return "" + (char) (bytes.length() >> 8) + (char) (bytes.length() & 0xff) + bytes;
+    }
+}
