@@ -22,7 +22,7 @@ final class TlsCipher implements LinkCipher {
     /** With its length, a group of frames fits into one record. */
     private static final int GROUP_BYTES = (16 << 10) - Integer.BYTES;
 
-    /** One record fits, also inside the session with the operator's certificates. */
+    /** One record fits, also with a second session for the operator's certificates. */
     private static final int PIECE_BYTES = 17 << 10;
 
     /** The dialer updates the keys of both ends every hour. */
@@ -120,7 +120,10 @@ final class TlsCipher implements LinkCipher {
         } else if (frame instanceof Frame.Refused refused && !hasHeardInside) {
             // The other end may have no session in which it could say why
             return List.of(new Frame.Refused(LinkRefusedException.unauthenticated(refused.reason())));
-        } else if (frame instanceof Frame.Welcome || frame instanceof Frame.Proof || frame instanceof Frame.Accepted) {
+        } else if (frame instanceof Frame.Welcome || frame instanceof Frame.Proof) {
+            return List.of();
+        } else if (frame instanceof Frame.Accepted && hasHeardInside) {
+            // Not earlier, as the pipe now lifts its bounds for unauthenticated input
             return List.of();
         }
         throw LinkRefusedException.changedOnItsWay();

@@ -9,6 +9,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
@@ -41,18 +42,26 @@ public final class TlsPeer {
 
     /** {@return a session for a connection that has checked the operator's certificates} */
     public TlsSession open(TlsSession.Side side) throws SSLException {
-        return pinnedSession(side, null);
+        return pinnedSession(side, "coordination");
     }
 
-    /** {@return a session for any other connection} If the operator has configured certificates, it runs inside a session with these. */
+    /**
+     * {@return a session for any other connection} If the operator has configured certificates, a second session checks them. It runs
+     * inside the first, so that only a registered process can make this one parse a large handshake.
+     */
     public TlsSession openWithCertificates(TlsSession.Side side) throws SSLException {
-        return pinnedSession(side, certificates == null ? null : new TlsSession(certificates.get(), side, null, null));
+        return certificates == null
+                ? open(side)
+                : new TlsSession(certificates.get(), side, null, pinnedSession(side, "coordination-certificates"));
     }
 
-    private TlsSession pinnedSession(TlsSession.Side side, @Nullable TlsSession outer) throws SSLException {
+    /** @param content the name for ALPN, by which the handshake fails if only one end has certificates */
+    private TlsSession pinnedSession(TlsSession.Side side, String content) throws SSLException {
+        SSLParameters parameters = new SSLParameters(suites, new String[] {PROTOCOL});
+        parameters.setApplicationProtocols(new String[] {content});
+        parameters.setUseCipherSuitesOrder(true);
         SSLEngine engine = context.createSSLEngine();
-        engine.setEnabledProtocols(new String[] {PROTOCOL});
-        engine.setEnabledCipherSuites(suites);
-        return new TlsSession(engine, side, pinned, outer);
+        engine.setSSLParameters(parameters);
+        return new TlsSession(engine, side, pinned, null);
     }
 }

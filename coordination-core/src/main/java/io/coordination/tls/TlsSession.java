@@ -25,10 +25,17 @@ public final class TlsSession {
         SERVER
     }
 
+    /**
+     * A handshake with pinned keys needs about 1 KiB, or up to 3 KiB with a post-quantum key exchange. The JDK may keep 33 bytes for each
+     * byte of a hello.
+     */
+    private static final int MAXIMUM_HANDSHAKE_BYTES = 3_500;
+
     private final SSLEngine engine;
     private final @Nullable PinnedKey pinned;
     private final @Nullable TlsSession outer;
     private boolean isEstablished;
+    private int handshakeBytes;
 
     /** Plain bytes that wait for the end of the handshake. */
     private ByteBuffer unsent = ByteBuffer.allocate(0);
@@ -96,8 +103,8 @@ public final class TlsSession {
                     plain = ByteBuffer.allocate(plain.position() + room).put(plain.flip());
                     continue;
                 }
-            } else if (result.bytesProduced() > 0 && !isEstablished) {
-                throw new SSLException("it sent data before the end of the handshake");
+            } else if (!isEstablished) {
+                checkHandshake(result);
             }
             requireProgress(result);
             advance();
@@ -105,8 +112,23 @@ public final class TlsSession {
         return plain.flip();
     }
 
+    /** Runs before the task that parses the record. */
+    private void checkHandshake(SSLEngineResult result) throws SSLException {
+        handshakeBytes += result.bytesConsumed();
+        if (result.bytesProduced() > 0) {
+            throw new SSLException("it sent data before the end of the handshake");
+        } else if (pinned != null && handshakeBytes > MAXIMUM_HANDSHAKE_BYTES) {
+            throw new SSLException("it has more than " + MAXIMUM_HANDSHAKE_BYTES + " bytes");
+        }
+    }
+
     /** Replaces the keys of both directions (KeyUpdate of RFC 8446). */
     public void updateKeys() throws SSLException {
+        if (outer != null) {
+            // This session may be of TLS 1.2, where the call would renegotiate
+            outer.updateKeys();
+            return;
+        }
         try {
             engine.beginHandshake();
         } catch (UnsupportedOperationException otherProvider) {

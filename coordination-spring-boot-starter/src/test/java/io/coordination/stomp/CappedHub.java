@@ -13,16 +13,19 @@ import io.coordination.runtime.SystemTimeSource;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.ssl.SslBundle;
 
@@ -38,6 +41,11 @@ final class CappedHub implements AutoCloseable {
 
     /** @param keyStore none, or the file of the certificate that the hub shows and trusts */
     CappedHub(int heapMebibytes, String... keyStore) throws IOException {
+        this(heapMebibytes, CappedHub.class, keyStore);
+    }
+
+    /** @param main calls {@link #serve} */
+    CappedHub(int heapMebibytes, Class<?> main, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx" + heapMebibytes + "m",
@@ -48,8 +56,8 @@ final class CappedHub implements AutoCloseable {
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
-                CappedHub.class.getName()));
-        command.addAll(List.of(keyStore));
+                main.getName()));
+        command.addAll(List.of(arguments));
         process = new ProcessBuilder(command).redirectErrorStream(true).start();
         output = process.inputReader();
         port = (int) nextAnswer();
@@ -57,9 +65,13 @@ final class CappedHub implements AutoCloseable {
 
     /** {@return the bytes of heap and direct memory that are in use after a garbage collection} */
     long retained() throws IOException {
-        process.getOutputStream().write(0);
-        process.getOutputStream().flush();
+        send("");
         return nextAnswer();
+    }
+
+    /** Gives the process a line of input. */
+    void send(String line) throws IOException {
+        process.outputWriter().append(line).append('\n').flush();
     }
 
     private long nextAnswer() throws IOException {
@@ -79,7 +91,6 @@ final class CappedHub implements AutoCloseable {
     }
 
     public static void main(String[] keyStore) throws Exception {
-        ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.INFO);
         SslBundle tls = null;
         if (keyStore.length > 0) {
             KeyStore key = KeyStore.getInstance(new File(keyStore[0]), Certificates.PASSWORD.toCharArray());
@@ -95,8 +106,19 @@ final class CappedHub implements AutoCloseable {
                 .secret(Secret.of("only the hub knows this secret"))
                 .build());
         channel.get().start();
-        System.out.println(ANSWER + transport.port());
-        while (System.in.read() >= 0) {
+        serve(transport.port(), line -> {});
+    }
+
+    /** Answers each empty line with the memory in use, and passes on the others. */
+    static void serve(int port, Consumer<String> lines) throws IOException {
+        ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.INFO);
+        System.out.println(ANSWER + port);
+        BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII));
+        for (String line = input.readLine(); line != null; line = input.readLine()) {
+            if (!line.isEmpty()) {
+                lines.accept(line);
+                continue;
+            }
             System.gc();
             long heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
             long direct = ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()

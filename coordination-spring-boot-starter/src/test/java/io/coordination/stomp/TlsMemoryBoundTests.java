@@ -26,7 +26,7 @@ class TlsMemoryBoundTests {
     /** The JDK keeps about so many bytes for each byte of a hello that lists empty names, the worst input that is known. */
     private static final int EXPANSION = 32;
 
-    private static final int AUTHORITIES = 47;
+    static final int AUTHORITIES = 47;
     private static final int KEY_SHARES = 51;
     private static final int RECORD_BYTES = 16 * 1024;
 
@@ -87,7 +87,7 @@ class TlsMemoryBoundTests {
     }
 
     /** The records of the JDK's ClientHello, with so many more entries in the list of one extension. */
-    private static String hello(int extension, String entryInHex, int count) throws Exception {
+    static String hello(int extension, String entryInHex, int count) throws Exception {
         ByteBuffer hello = helloOfTheJdk();
         // After the heads of record and message, version and random: session id, cipher suites, compression
         int at = 5 + 4 + 2 + 32;

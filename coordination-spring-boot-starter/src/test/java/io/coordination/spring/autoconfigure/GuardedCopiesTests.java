@@ -65,8 +65,7 @@ class GuardedCopiesTests {
                         assertThat(member.detour() == null).isEqualTo(direct);
                     } else {
                         assertThat(member.process()).as("never linked").isNull();
-                        assertThat(member.problem())
-                                .containsAnyOf("TLS", "coordination.peers.secret");
+                        assertThat(member.problem()).containsAnyOf("TLS", "coordination.peers.secret");
                     }
                 }));
     }

@@ -1,14 +1,13 @@
 package io.coordination.discovery;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+
 import io.coordination.Mutant;
-import io.coordination.channel.Encryption;
 import io.coordination.channel.Frame;
-import io.coordination.channel.Greeting;
 import java.security.GeneralSecurityException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -77,5 +76,4 @@ class LinkSecurityMutationTests {
                 .toOptional()
                 .orElseThrow();
     }
-
 }
