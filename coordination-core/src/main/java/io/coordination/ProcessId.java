@@ -1,5 +1,6 @@
 package io.coordination;
 
+import io.coordination.runtime.LogText;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
@@ -49,7 +50,9 @@ public record ProcessId(String nodeId, long incarnation) implements Comparable<P
      */
     public static ProcessId parse(String text) {
         int slash = text.lastIndexOf('/');
-        return new ProcessId(text.substring(0, Math.max(0, slash)), Long.parseLong(text.substring(slash + 1)));
+        // The exception quotes a text that is no number
+        String number = LogText.of(text.substring(slash + 1));
+        return new ProcessId(text.substring(0, Math.max(0, slash)), Long.parseLong(number));
     }
 
     // Written out, as that is faster, and each message looks up several processes

@@ -9,6 +9,7 @@ import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.runtime.InterruptibleThread;
+import io.coordination.runtime.SanitizingLogger;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -18,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
@@ -27,7 +27,7 @@ import org.slf4j.event.Level;
  */
 final class AbandonedMessages {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.causal");
+    private static final Logger log = SanitizingLogger.named("io.coordination.causal");
 
     private static final String LOCK = "coordination-outbox";
     private static final long PAUSE = Duration.ofSeconds(2).toNanos();

@@ -1,5 +1,6 @@
 package io.coordination.causal;
 
+import io.coordination.runtime.LogText;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -55,7 +56,7 @@ final class ClockText {
 
     private static IllegalArgumentException malformed(String text, String entry) {
         return new IllegalArgumentException(
-                "A vector clock is written as a:3,b:1, sorted, with each member once, but \"" + entry + "\" in \""
-                        + text + "\" is no such entry.");
+                "A vector clock is written as a:3,b:1, sorted, with each member once, but \"" + LogText.of(entry)
+                        + "\" in \"" + LogText.of(text) + "\" is no such entry.");
     }
 }

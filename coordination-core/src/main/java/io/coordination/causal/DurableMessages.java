@@ -2,6 +2,7 @@ package io.coordination.causal;
 
 import io.coordination.ProcessId;
 import io.coordination.causal.Outbox.Row;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Workers;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
@@ -18,7 +19,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Numbers the messages of the outbox before they leave, and removes those that every subscriber has handled.
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DurableMessages extends CommittedMessages {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.causal");
+    private static final Logger log = SanitizingLogger.named("io.coordination.causal");
 
     /** Between two looks at what was handled, and before the database is tried again. */
     private static final long PAUSE = Duration.ofMillis(100).toNanos();

@@ -1,14 +1,14 @@
 package io.coordination.causal;
 
+import io.coordination.runtime.SanitizingLogger;
 import java.time.Duration;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /** Logs each decision at DEBUG, and problems at higher levels. */
 final class MessageLog implements MessageObserver {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.causal");
+    private static final Logger log = SanitizingLogger.named("io.coordination.causal");
 
     @Override
     public void published(String topic, MessageId id, int bytes) {

@@ -1,6 +1,7 @@
 package io.coordination.causal;
 
 import io.coordination.ProcessId;
+import io.coordination.runtime.SanitizingLogger;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -8,12 +9,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Hands the state of subscribers to processes that begin, and restores it there. Only in steps. */
 record StateTransfers(ProcessId self, Payloads payloads) {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.causal");
+    private static final Logger log = SanitizingLogger.named("io.coordination.causal");
 
     /** Takes a snapshot of each subscriber after all messages that it was given so far. */
     void take(List<SubscriberQueue> queues, Cut cut, Consumer<byte[]> taken) {

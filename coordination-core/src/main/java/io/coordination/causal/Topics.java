@@ -1,5 +1,6 @@
 package io.coordination.causal;
 
+import io.coordination.runtime.LogText;
 import java.util.Objects;
 
 /** Checks the names of topics and subscribers. */
@@ -17,8 +18,8 @@ final class Topics {
         Objects.requireNonNull(name, what);
         if (name.isBlank() || name.length() > LONGEST || !isText(name)) {
             throw new IllegalArgumentException(what + " has 1 to " + LONGEST
-                    + " characters, is not blank, and has no control characters and no surrogates, but was \"" + name
-                    + "\".");
+                    + " characters, is not blank, and has no control characters and no surrogates, but was \""
+                    + LogText.of(name) + "\".");
         }
         return name;
     }

@@ -1,6 +1,7 @@
 package io.coordination.connection;
 
 import io.coordination.ProcessId;
+import io.coordination.runtime.LogText;
 import java.util.List;
 
 /**
@@ -20,11 +21,11 @@ record Report(ProcessId owner, String name, long version, ConnectionState state)
     static Report parse(String text) {
         String[] fields = text.split(" ", 5);
         if (fields.length < 5) {
-            throw new IllegalArgumentException("This says nothing of a connection: " + text);
+            throw new IllegalArgumentException("This says nothing of a connection: " + LogText.of(text));
         }
         int length = Integer.parseInt(fields[3]);
         if (length < 0 || length >= fields[4].length()) {
-            throw new IllegalArgumentException("This names no connection: " + text);
+            throw new IllegalArgumentException("This names no connection: " + LogText.of(text));
         }
         return new Report(
                 new ProcessId(fields[4].substring(0, length), Long.parseLong(fields[0])),

@@ -6,6 +6,7 @@ import io.coordination.causal.MessageId;
 import io.coordination.durable.Cursor.Kind;
 import io.coordination.durable.Cursors.Waiting;
 import io.coordination.durable.DeadLetterStore.Filter;
+import io.coordination.runtime.LogText;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -111,7 +112,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
     private @Nullable String redeliver(StoredDeadLetter letter) {
         TopicProgress progress = progressOf(letter.topic(), letter.listener())
                 .orElseThrow(() -> new IllegalStateException("The dead letter cannot be redelivered, as the topic \""
-                        + letter.topic() + "\" has no listener \"" + letter.listener()
+                        + LogText.of(letter.topic()) + "\" has no listener \"" + LogText.of(letter.listener())
                         + "\". Start an instance with that listener, or discard the letter."));
         String key = progress.find(letter.listener(), "").orElseThrow().kind() == Kind.ONCE
                 ? store.deadLetters().moveToLog(letter)
@@ -220,7 +221,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
     }
 
     private static IllegalStateException isGone(DeadLetter letter) {
-        return new IllegalStateException("The dead letter " + letter.id() + " of \"" + letter.subscriber()
+        return new IllegalStateException("The dead letter " + letter.id() + " of \"" + LogText.of(letter.subscriber())
                 + "\" cannot be redelivered: it was redelivered or discarded before.");
     }
 
@@ -230,7 +231,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
         private static final long serialVersionUID = 1L;
 
         StoredFailure(String error) {
-            super(error, null, false, false);
+            super(LogText.of(error), null, false, false);
         }
     }
 }

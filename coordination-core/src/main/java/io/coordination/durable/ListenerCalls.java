@@ -8,6 +8,7 @@ import io.coordination.causal.VectorClock;
 import io.coordination.channel.Body;
 import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.RunningListener;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.time.Scheduler.Scheduled;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
@@ -22,12 +23,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Passes messages of the log to one subscriber, and reports the outcomes. Safe for any thread. */
 final class ListenerCalls<T> {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.causal");
+    private static final Logger log = SanitizingLogger.named("io.coordination.causal");
     private static final int LONGEST_ERROR = 2_000;
 
     final Subscriber<T> subscriber;

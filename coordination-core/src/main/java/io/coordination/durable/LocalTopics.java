@@ -1,6 +1,7 @@
 package io.coordination.durable;
 
 import io.coordination.channel.Channel;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Workers;
 import java.time.Duration;
 import java.util.HashMap;
@@ -14,12 +15,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The durable topics on this instance: whether their tables exist, their registration, and the heartbeat. Safe for any thread. */
 final class LocalTopics {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.durable");
+    private static final Logger log = SanitizingLogger.named("io.coordination.durable");
 
     /** The interval of heartbeats. Each one also finds work whose wake-up was lost. */
     private static final Duration PAUSE = Duration.ofSeconds(1);

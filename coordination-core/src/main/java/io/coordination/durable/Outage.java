@@ -1,16 +1,16 @@
 package io.coordination.durable;
 
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.time.Alarm;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs the failures of work that is repeated: one warning when they have lasted, as single ones are usual. Safe for any thread. */
 final class Outage {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.durable");
+    private static final Logger log = SanitizingLogger.named("io.coordination.durable");
     private static final long TOLERATED = Duration.ofSeconds(3).toNanos();
 
     private final String work;

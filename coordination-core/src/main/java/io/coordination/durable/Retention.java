@@ -2,6 +2,7 @@ package io.coordination.durable;
 
 import io.coordination.durable.Cursor.Kind;
 import io.coordination.durable.Cursors.Changes;
+import io.coordination.runtime.LogText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -103,7 +104,8 @@ final class Retention {
                 progress.running(listener).stream().map(Cursor::node).sorted().toList();
         if (!nodes.isEmpty()) {
             throw new IllegalStateException("The listener \"" + listener + "\" of the topic \"" + progress.topic()
-                    + "\" cannot be retired, as it runs on " + nodes + ". Remove it from the application first.");
+                    + "\" cannot be retired, as it runs on " + LogText.of(nodes.toString())
+                    + ". Remove it from the application first.");
         }
     }
 }

@@ -1,14 +1,14 @@
 package io.coordination.election;
 
+import io.coordination.runtime.SanitizingLogger;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs what happens to elections: each decision at DEBUG, who leads at INFO. */
 final class ElectionLog implements ElectionObserver {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.election");
+    private static final Logger log = SanitizingLogger.named("io.coordination.election");
 
     @Override
     public void phase(String group, Phase before, Phase now, String why) {

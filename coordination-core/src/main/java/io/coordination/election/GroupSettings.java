@@ -1,5 +1,6 @@
 package io.coordination.election;
 
+import io.coordination.runtime.LogText;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -55,7 +56,8 @@ public record GroupSettings(
                 || group.length() > LONGEST_NAME
                 || group.chars().anyMatch(each -> Character.isISOControl(each) || Character.isSurrogate((char) each))) {
             throw new IllegalArgumentException("The name of a group has 1 to " + LONGEST_NAME
-                    + " characters, is not blank, and has no control characters and no surrogates, but was \"" + group
+                    + " characters, is not blank, and has no control characters and no surrogates, but was \""
+                    + LogText.of(group)
                     + "\".");
         }
         return group;

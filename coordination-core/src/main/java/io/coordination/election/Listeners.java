@@ -2,6 +2,7 @@ package io.coordination.election;
 
 import io.coordination.runtime.EffectQueue;
 import io.coordination.runtime.RunningBody;
+import io.coordination.runtime.SanitizingLogger;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -9,12 +10,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Tells each listener what happens, in order. A listener that hangs does not delay the others. */
 final class Listeners implements ElectionObserver {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.election");
+    private static final Logger log = SanitizingLogger.named("io.coordination.election");
 
     /** So much news may wait for one listener. Further news is dropped. */
     private static final int MOST_UNTOLD = 10_000;

@@ -1,6 +1,7 @@
 package io.coordination.election;
 
 import io.coordination.CoordinationException;
+import io.coordination.runtime.LogText;
 
 /** This instance does not lead the group, or not any more. Work that only the leader does was not begun, or not finished. */
 public final class NotLeaderException extends CoordinationException {
@@ -10,7 +11,7 @@ public final class NotLeaderException extends CoordinationException {
     private final String group;
 
     NotLeaderException(String group, String message) {
-        super(message, null);
+        super(LogText.of(message), null);
         this.group = group;
     }
 

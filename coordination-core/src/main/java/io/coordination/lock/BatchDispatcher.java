@@ -5,6 +5,7 @@ import io.coordination.lock.CallQueue.Batch;
 import io.coordination.lock.CallQueue.Limits;
 import io.coordination.lock.CallQueue.Reply;
 import io.coordination.runtime.InterruptibleThread;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.time.Alarm;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
@@ -24,12 +25,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Runs a {@link CallQueue} under a lock: sends its batches on the threads of an executor, and tells its replies. Safe for any thread. */
 final class BatchDispatcher {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+    private static final Logger log = SanitizingLogger.named("io.coordination.lock");
 
     /** After this time, a slow server of a cluster keeps neither the other answers of its batch nor the next batch waiting. */
     private static final long WAIT_FOR_WHOLE_BATCH = TimeUnit.MILLISECONDS.toNanos(250);

@@ -1,6 +1,7 @@
 package io.coordination.lock;
 
 import io.coordination.runtime.Observers;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
@@ -11,13 +12,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /** Does the effects of all steps: calls the store, settles waiters, tells observers and the log. Answers of the store become steps. */
 final class EffectRunner {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+    private static final Logger log = SanitizingLogger.named("io.coordination.lock");
 
     private final LeaseStore store;
     private final Observers<LockObserver> observers;

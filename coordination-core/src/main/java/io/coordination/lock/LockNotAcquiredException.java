@@ -1,6 +1,7 @@
 package io.coordination.lock;
 
 import io.coordination.CoordinationException;
+import io.coordination.runtime.LogText;
 import java.time.Duration;
 
 /** A lease could not be obtained. Nothing is held, and nothing is left waiting. */
@@ -22,7 +23,7 @@ public class LockNotAcquiredException extends CoordinationException {
     private final Reason reason;
 
     LockNotAcquiredException(Resource resource, Refusal refusal, Duration waited) {
-        super(refusal.inWords(resource, waited), refusal.cause());
+        super(LogText.of(refusal.inWords(resource, waited)), refusal.cause());
         this.resource = resource;
         this.reason = refusal.reason();
     }

@@ -1,5 +1,6 @@
 package io.coordination.lock;
 
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Workers;
 import io.coordination.time.Alarm;
 import io.coordination.time.Scheduler;
@@ -15,7 +16,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Looks once a second, in one call, which of the awaited locks are free. So waiters learn of a release in time where no wake-up comes: behind a
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+    private static final Logger log = SanitizingLogger.named("io.coordination.lock");
 
     private static final long INTERVAL = TimeUnit.SECONDS.toNanos(1);
 

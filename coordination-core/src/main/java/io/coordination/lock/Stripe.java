@@ -2,6 +2,7 @@ package io.coordination.lock;
 
 import io.coordination.runtime.BriefSpin;
 import io.coordination.runtime.RunningBody;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
@@ -20,7 +21,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Some of the resources of a manager, and the lock under which their steps are taken. A step runs on the thread that brings the event.
@@ -31,7 +31,7 @@ final class Stripe {
     /** So many unused resources are kept: those that were used last are likely to be used next. */
     static final int MOST_LINGERING = 8;
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+    private static final Logger log = SanitizingLogger.named("io.coordination.lock");
 
     private final TimeSource time;
     private final Tickets tickets;

@@ -2,6 +2,7 @@ package io.coordination.peer;
 
 import io.coordination.CoordinationException;
 import io.coordination.lock.Resource;
+import io.coordination.runtime.LogText;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -12,7 +13,7 @@ public final class NoMajorityException extends CoordinationException {
     private static final long serialVersionUID = 1L;
 
     NoMajorityException(String message) {
-        super(message, null);
+        super(LogText.of(message), null);
     }
 
     /** @param refusals of those voters that do not listen, in their own words */

@@ -4,12 +4,11 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Runs effects one at a time, in the order in which they were added, on a thread that calls {@link #run}. One that fails is logged, and later ones run. */
 public final class EffectQueue {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.runtime");
+    private static final Logger log = SanitizingLogger.named("io.coordination.runtime");
 
     private final Queue<Runnable> effects = new ConcurrentLinkedQueue<>();
     private final AtomicInteger calls = new AtomicInteger();

@@ -3,12 +3,11 @@ package io.coordination.runtime;
 import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Tells all observers, one after another. The exception of one is logged, and the others are told all the same. */
 public final class Observers<T> {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.runtime");
+    private static final Logger log = SanitizingLogger.named("io.coordination.runtime");
 
     private final List<T> all;
 

@@ -2,6 +2,8 @@ package io.coordination.state;
 
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseState;
+import io.coordination.runtime.LogText;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SecureNonces;
 import io.coordination.state.StoredState.Pending;
 import io.coordination.state.Transition.Recovery;
@@ -11,12 +13,11 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The state of one thing in a store that other instances change too. Each write names the version that it replaces. Used under the turn of a machine. */
 final class SharedState<S, E> {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.state");
+    private static final Logger log = SanitizingLogger.named("io.coordination.state");
 
     /** A write without an answer is repeated, unless the caller has a transaction. It happens once, as no stamp is expected twice. */
     private static final int ATTEMPTS = 3;
@@ -115,7 +116,8 @@ final class SharedState<S, E> {
             throw e;
         } catch (Exception e) {
             if (!isOfTheCaller(e)) {
-                throw new SharedStateException("The state of " + name() + " cannot be read: " + e.getMessage(), e);
+                throw new SharedStateException(
+                        "The state of " + name() + " cannot be read: " + LogText.of(String.valueOf(e.getMessage())), e);
             }
         }
         if (failure != null) {
@@ -147,7 +149,7 @@ final class SharedState<S, E> {
     private S state() {
         S state = names.find(known.state(), known.transition());
         if (state == null) {
-            throw new SharedStateException("The state of " + name() + " is " + known.state()
+            throw new SharedStateException("The state of " + name() + " is " + LogText.of(known.state())
                     + ", and its definition has " + definition.states()
                     + ". Give all instances the same definition; a state"
                     + " that is to go stays in it until nothing is in it any more.");
@@ -174,8 +176,8 @@ final class SharedState<S, E> {
         if (pending != null) {
             return new WriteOutcome(
                     TransitionStatus.CONFLICT,
-                    new SharedStateException("Another instance is about to change " + name() + " to " + pending.to()
-                            + ", and has " + pending.left() + " left."));
+                    new SharedStateException("Another instance is about to change " + name() + " to "
+                            + LogText.of(pending.to()) + ", and has " + pending.left() + " left."));
         }
         Recovery<S, E> recovery = transition.recovery();
         if (recovery == null) {

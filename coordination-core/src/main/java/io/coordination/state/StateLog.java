@@ -1,12 +1,12 @@
 package io.coordination.state;
 
+import io.coordination.runtime.SanitizingLogger;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs each request at DEBUG, and problems that a person has to look at above that. */
 final class StateLog implements StateObserver {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.state");
+    private static final Logger log = SanitizingLogger.named("io.coordination.state");
 
     @Override
     public void ended(AtomicStateManager<?, ?> of, TransitionRecord<?> transition) {

@@ -1,16 +1,16 @@
 package io.coordination.redis;
 
+import io.coordination.runtime.SanitizingLogger;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Listens to one channel until it is ended, on one connection after another. A ping finds a connection that has gone silent. */
 final class RedisSubscription {
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+    private static final Logger log = SanitizingLogger.named("io.coordination.lock");
 
     /** Between two pings, and after a failure to subscribe. */
     private static final long PAUSE_SECONDS = 5;

@@ -3,13 +3,13 @@ package io.coordination.spring.actuate;
 import io.coordination.causal.DeadLetter;
 import io.coordination.causal.KeptDeadLetters;
 import io.coordination.causal.MessageRefusedException;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.actuate.DurableOrders.Result;
 import io.coordination.spring.actuate.DurableOrders.StoredLetters;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
@@ -29,7 +29,7 @@ public final class DeadLettersEndpoint {
 
     static final String AUDIT_TYPE = DurableOrders.REDELIVER_AUDIT_TYPE;
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.causal");
+    private static final Logger log = SanitizingLogger.named("io.coordination.causal");
 
     private static final String NOT_DURABLE = "This instance has no durable topic, so it knows no stored dead letters.";
 

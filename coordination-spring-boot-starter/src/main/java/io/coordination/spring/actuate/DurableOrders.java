@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coordination.durable.DurableListeners;
 import io.coordination.durable.ListenerBacklog;
 import io.coordination.durable.StoredDeadLetter;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Workers;
 import io.coordination.spring.actuate.DurableReport.StoredLetterRow;
 import java.time.Duration;
@@ -21,7 +22,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
@@ -36,7 +36,7 @@ public final class DurableOrders {
     private static final String DISCARD_AUDIT_TYPE = "DEAD_LETTERS_DISCARDED";
     private static final String RETIRE_AUDIT_TYPE = "LISTENER_RETIRED";
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.durable");
+    private static final Logger log = SanitizingLogger.named("io.coordination.durable");
 
     /** Shorter than the time for which the page waits for the instance that acts. */
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
@@ -177,7 +177,7 @@ public final class DurableOrders {
             }
             String outcome = changed + (changed == 1 ? " dead letter was " : " dead letters were ") + verb + "."
                     + (problem == null ? "" : " The others stay. " + problem);
-            log.warn("{} Order of {} for the listener {}.", outcome, operator.name(), Words.oneLine(listener));
+            log.warn("{} Order of {} for the listener {}.", outcome, operator.name(), listener);
             String selected = Objects.requireNonNullElse(id, "all");
             operator.audit(
                     events,

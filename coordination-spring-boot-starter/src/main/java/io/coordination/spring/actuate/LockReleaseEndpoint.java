@@ -6,13 +6,13 @@ import io.coordination.lock.LeaseLoss;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.actuate.CoordinationReport.HolderRow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
@@ -29,7 +29,7 @@ public final class LockReleaseEndpoint {
 
     static final String AUDIT_TYPE = "LOCK_RELEASED_BY_FORCE";
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+    private static final Logger log = SanitizingLogger.named("io.coordination.lock");
 
     private final DistributedLockManager locks;
     private final List<Fence> fences;

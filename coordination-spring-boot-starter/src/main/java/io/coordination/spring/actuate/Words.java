@@ -29,11 +29,6 @@ final class Words {
         return text.length() <= LONGEST_FAILURE ? text : text.substring(0, LONGEST_FAILURE - 1) + "…";
     }
 
-    /** Text from a request must not begin a line of its own in the log. */
-    static String oneLine(String text) {
-        return text.replaceAll("\\p{Cntrl}", " ");
-    }
-
     static String databaseFailure(Throwable failure, boolean hideData) {
         return "The database call has failed: " + (hideData ? failure.getClass().getName() : of(failure));
     }

@@ -13,6 +13,7 @@ import io.coordination.operation.OperationObserver;
 import io.coordination.operation.OperationStatus;
 import io.coordination.operation.RollbackReport;
 import io.coordination.runtime.EffectQueue;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.event.OperationsStalled;
 import io.coordination.spring.event.RollbackFailed;
 import io.coordination.spring.event.StateChanged;
@@ -26,7 +27,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationEventPublisher;
@@ -40,7 +40,7 @@ final class ApplicationEvents implements LockObserver, OperationObserver, Messag
     static final int MOST_WAITING_MESSAGES = 1_000;
     private static final int MOST_WAITING_CHANGES = 10_000;
 
-    private static final Logger log = LoggerFactory.getLogger(ApplicationEvents.class);
+    private static final Logger log = SanitizingLogger.named(ApplicationEvents.class.getName());
 
     private final ApplicationEventPublisher publisher;
     private final Executor executor;

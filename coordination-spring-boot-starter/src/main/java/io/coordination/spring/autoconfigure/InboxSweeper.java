@@ -2,6 +2,7 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.causal.Outbox;
 import io.coordination.jdbc.InboxCleanup;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Workers;
 import io.coordination.time.Alarm;
 import io.coordination.time.Scheduler;
@@ -17,14 +18,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Calls each {@link InboxCleanup} when it is due. Every instance does so, also one without listeners. */
 final class InboxSweeper {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.causal");
+    private static final Logger log = SanitizingLogger.named("io.coordination.causal");
 
     /** A process that is killed so soon after the first use of a row leaves that row for good. */
     private static final long RECORD_INTERVAL = Duration.ofSeconds(5).toNanos();

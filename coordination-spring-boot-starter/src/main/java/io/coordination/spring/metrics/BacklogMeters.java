@@ -2,6 +2,7 @@ package io.coordination.spring.metrics;
 
 import io.coordination.durable.DurableListeners;
 import io.coordination.durable.ListenerBacklog;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Workers;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
@@ -16,7 +17,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.context.SmartLifecycle;
 
@@ -26,7 +26,7 @@ import org.springframework.context.SmartLifecycle;
  */
 public final class BacklogMeters implements SmartLifecycle {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.durable");
+    private static final Logger log = SanitizingLogger.named("io.coordination.durable");
 
     private static final long MIN_PAUSE = Duration.ofSeconds(5).toNanos();
     private static final long MAX_PAUSE = Duration.ofSeconds(30).toNanos();

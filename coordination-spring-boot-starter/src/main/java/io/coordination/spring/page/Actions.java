@@ -9,6 +9,8 @@ import io.coordination.lock.Resource;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.Operation;
 import io.coordination.operation.RollbackReport;
+import io.coordination.runtime.LogText;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.actuate.DeadLettersEndpoint;
 import io.coordination.spring.actuate.DurableOrders;
 import io.coordination.spring.actuate.LockReleaseEndpoint;
@@ -20,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationContext;
 
 /**
@@ -36,7 +37,7 @@ record Actions(
         PageSettings settings,
         @Nullable String token,
         @Nullable DurableOrders durable) {
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.page");
+    private static final Logger log = SanitizingLogger.named("io.coordination.page");
     private static final String UNKNOWN = "Refused: there is no such action.";
 
     /** Returns the outcome, for people. */
@@ -48,8 +49,8 @@ record Actions(
                 token.getBytes(StandardCharsets.UTF_8), action.token().getBytes(StandardCharsets.UTF_8))) {
             return "Refused: the order is not from the present page. Load it again.";
         }
-        String order =
-                (user + " ordered " + action.action() + " of " + action.target() + ".").replaceAll("\\p{Cntrl}", " ");
+        String order = LogText.of(
+                user + " ordered " + action.action() + " of " + action.target().replace(Action.SEPARATOR, " ") + ".");
         log.warn("{}", order);
         timeline.add(order);
         Operator operator = new Operator(user);

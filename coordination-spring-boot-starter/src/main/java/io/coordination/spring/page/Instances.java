@@ -9,6 +9,7 @@ import io.coordination.channel.MalformedMessageException;
 import io.coordination.channel.Member;
 import io.coordination.channel.WireReader;
 import io.coordination.channel.WireWriter;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Workers;
 import io.coordination.spring.page.Question.Answer;
 import java.io.ByteArrayInputStream;
@@ -33,13 +34,12 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Asks instances over the links, and answers them. A body is a number, an octet that is 1 for an answer, and deflated JSON. */
 final class Instances {
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.page");
+    private static final Logger log = SanitizingLogger.named("io.coordination.page");
     private static final Destination DESTINATION = new Destination("page");
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)

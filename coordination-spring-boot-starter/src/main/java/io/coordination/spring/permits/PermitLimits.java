@@ -11,6 +11,7 @@ import io.coordination.channel.WireWriter;
 import io.coordination.lock.LockObserver;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.method.LockNameListener;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,7 +24,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reports linked instances that give a lock name another number of permits. While they differ, the largest number is the limit.
@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class PermitLimits implements LockObserver, LockNameListener {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+    private static final Logger log = SanitizingLogger.named("io.coordination.lock");
     private static final Destination DESTINATION = new Destination("permits");
 
     /** Further names are not compared. */

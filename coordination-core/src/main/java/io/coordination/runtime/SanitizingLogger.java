@@ -1,0 +1,92 @@
+package io.coordination.runtime;
+
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
+import org.slf4j.event.Level;
+import org.slf4j.helpers.AbstractLogger;
+import org.slf4j.helpers.LegacyAbstractLogger;
+import org.slf4j.helpers.MessageFormatter;
+import org.slf4j.spi.CallerBoundaryAware;
+import org.slf4j.spi.LoggingEventBuilder;
+
+/**
+ * Applies {@link LogText#of} to the arguments and exceptions of log lines. Safe ones are passed on unchanged. The pattern of a line must
+ * be a constant. Ignores markers. Internal.
+ */
+public final class SanitizingLogger extends LegacyAbstractLogger {
+
+    private static final long serialVersionUID = 1L;
+
+    private final transient Logger target;
+
+    private SanitizingLogger(String name) {
+        this.target = LoggerFactory.getLogger(name);
+        this.name = name;
+    }
+
+    /** {@return a logger for lines that may have text from another process or from the store} */
+    public static Logger named(String name) {
+        return new SanitizingLogger(name);
+    }
+
+    @Override
+    protected void handleNormalizedLoggingCall(
+            Level level,
+            @Nullable Marker marker,
+            String pattern,
+            Object @Nullable [] arguments,
+            @Nullable Throwable failure) {
+        LoggingEventBuilder line = target.atLevel(level);
+        if (line instanceof CallerBoundaryAware located) {
+            located.setCallerBoundary(getFullyQualifiedCallerName());
+        }
+        line.setCause(failure == null ? null : SanitizedException.of(failure))
+                .log(
+                        pattern,
+                        arguments == null
+                                ? new Object[0]
+                                : Arrays.stream(arguments)
+                                        .map(SanitizingLogger::sanitized)
+                                        .toArray());
+    }
+
+    private static Object sanitized(Object argument) {
+        String text = MessageFormatter.basicArrayFormat("{}", new Object[] {argument});
+        String safe = LogText.of(text);
+        return safe.equals(text) ? argument : safe;
+    }
+
+    /** The log names the method that has called this class as the source of a line. */
+    @Override
+    protected String getFullyQualifiedCallerName() {
+        return AbstractLogger.class.getName();
+    }
+
+    @Override
+    public boolean isTraceEnabled() {
+        return target.isTraceEnabled();
+    }
+
+    @Override
+    public boolean isDebugEnabled() {
+        return target.isDebugEnabled();
+    }
+
+    @Override
+    public boolean isInfoEnabled() {
+        return target.isInfoEnabled();
+    }
+
+    @Override
+    public boolean isWarnEnabled() {
+        return target.isWarnEnabled();
+    }
+
+    @Override
+    public boolean isErrorEnabled() {
+        return target.isErrorEnabled();
+    }
+}

@@ -1,0 +1,144 @@
+package io.coordination.spring.copies;
+
+import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.coordination.ProcessId;
+import io.coordination.annotation.CausalListener;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.jdbc.CopiesOnAStore;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LockNotAcquiredException;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import io.coordination.spring.actuate.Operator;
+import io.coordination.spring.page.CoordinationPageEndpoint;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Text with a line break comes from another copy or from the store, and must not begin a line of the log. */
+@ExtendWith(OutputCaptureExtension.class)
+class ForgedLogLinesTests {
+
+    private static final String TEXT = "text\nFORGED";
+    private static final String SANITIZED = "text?FORGED";
+
+    @RegisterExtension
+    final CopiesOnAStore copies = new CopiesOnAStore();
+
+    @AfterEach
+    void noLineIsForged(CapturedOutput output) {
+        LoggingSystem.get(getClass().getClassLoader()).setLogLevel("io.coordination.lock", null);
+        assertThat(output.getAll()).doesNotContain("\nFORGED");
+    }
+
+    @Test
+    void exceptionsThatQuoteAPayloadAreSanitized(CapturedOutput output) {
+        ConfigurableApplicationContext publisher = start("REDIS", "publisher", Application.class);
+        start("REDIS", "listener", Listeners.class);
+        eventually(() -> assertThat(publisher
+                        .getBean(CrossInstanceSynchronizer.class)
+                        .status()
+                        .members())
+                .hasSize(1));
+
+        publisher.getBean(CrossInstanceSynchronizer.class).publish("words", TEXT);
+        publisher.getBean(CrossInstanceSynchronizer.class).publish("amounts", Map.of("value", TEXT));
+
+        eventually(() -> assertThat(output.getAll())
+                .contains("words has given up", "Unknown word " + SANITIZED)
+                .contains("amounts has given up", "InvalidFormatException"));
+    }
+
+    @Test
+    void exceptionsOfDurableListenersAreSanitized(CapturedOutput output) {
+        ConfigurableApplicationContext copy =
+                start("H2", "listener", Listeners.class, "--coordination.messages.topics.words.publish=durable");
+
+        copy.getBean(CrossInstanceSynchronizer.class).publish("words", TEXT);
+
+        eventually(() ->
+                assertThat(output.getAll()).contains("It is stored as a dead letter", "Unknown word " + SANITIZED));
+    }
+
+    @Test
+    void theThreadOfAHolderAndTheUserOfAnActionAreSanitized(CapturedOutput output) throws Exception {
+        ConfigurableApplicationContext holder = start("REDIS", "holder", Application.class);
+        ConfigurableApplicationContext other =
+                start("REDIS", "other", Application.class, "--logging.level.io.coordination.lock=trace");
+        Resource seat = Resource.named("seat");
+        String name = Thread.currentThread().getName();
+        Thread.currentThread().setName(TEXT);
+        CompletableFuture<Lease> lease = holder.getBean(DistributedLockManager.class)
+                .acquireAsync(seat, LockOptions.defaults())
+                .toCompletableFuture();
+        Thread.currentThread().setName(name);
+        String target = "seat " + lease.get().token();
+
+        assertThatExceptionOfType(LockNotAcquiredException.class)
+                .isThrownBy(() -> other.getBean(DistributedLockManager.class)
+                        .acquire(seat, LockOptions.defaults().withWaitAtMost(Duration.ZERO)))
+                .withMessageContaining(SANITIZED);
+
+        JsonNode page = JsonMapper.shared()
+                .valueToTree(holder.getBean(CoordinationPageEndpoint.class).overview("seat"));
+        String token = page.at("/locks/0/action/token").asString();
+        eventually(() -> {
+            other.getBean(CoordinationPageEndpoint.class).act("release", "holder", target, token, new Operator(TEXT));
+            assertThat(output.getAll()).contains(SANITIZED + " ordered release", "by order of " + SANITIZED);
+        });
+    }
+
+    @Test
+    void anUnreadableProcessFromARowIsSanitized() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> ProcessId.parse("node/" + TEXT))
+                .withMessageContaining(SANITIZED);
+    }
+
+    private ConfigurableApplicationContext start(String store, String node, Class<?> application, String... arguments) {
+        Stream<String> common = Stream.of(
+                "--coordination.node-id=" + node,
+                "--coordination.page.actions=true",
+                "--coordination.peers.direct=false",
+                "--management.endpoints.web.exposure.include=coordinationpage");
+        return copies.start(
+                store,
+                List.of(application),
+                Stream.concat(common, Stream.of(arguments)).toArray(String[]::new));
+    }
+
+    @EnableAutoConfiguration
+    static class Application {}
+
+    record Amount(int value) {}
+
+    @EnableAutoConfiguration
+    static class Listeners {
+
+        @CausalListener(topic = "words", name = "words", attempts = 1)
+        void onWord(String word) {
+            throw new IllegalStateException("Unknown word " + word);
+        }
+
+        @CausalListener(topic = "amounts", name = "amounts")
+        void onAmount(Amount amount) {}
+    }
+}
