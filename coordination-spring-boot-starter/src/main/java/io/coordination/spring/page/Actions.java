@@ -37,13 +37,17 @@ record Actions(
         PageSettings settings,
         @Nullable String token,
         @Nullable DurableOrders durable) {
+    static final String HOW_TO_ENABLE =
+            "Set coordination.page.actions=true. Access to the endpoint coordinationpage must be"
+                    + " unrestricted: check management.endpoint.coordinationpage.access and management.endpoints.access.";
+
     private static final Logger log = SanitizingLogger.named("io.coordination.page");
     private static final String UNKNOWN = "Refused: there is no such action.";
 
     /** Returns the outcome, for people. */
     String run(Action action, String user) {
         if (token == null) {
-            return "Refused: actions are off at this instance. Set coordination.page.actions=true.";
+            return "Refused: actions are off at this instance. " + HOW_TO_ENABLE;
         }
         if (!MessageDigest.isEqual(
                 token.getBytes(StandardCharsets.UTF_8), action.token().getBytes(StandardCharsets.UTF_8))) {

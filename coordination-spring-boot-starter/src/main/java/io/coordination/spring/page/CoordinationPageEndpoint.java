@@ -19,6 +19,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+import org.springframework.boot.actuate.autoconfigure.endpoint.PropertiesEndpointAccessResolver;
+import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
+import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -27,9 +31,11 @@ import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import org.springframework.context.ApplicationContext;
 
 /** Shows all instances: HTML for browsers, JSON for programs. */
-@WebEndpoint(id = "coordinationpage")
+@WebEndpoint(id = CoordinationPageEndpoint.ID)
 @RegisterReflectionForBinding({Overview.class, Question.class, Answer.class})
 public final class CoordinationPageEndpoint {
+    static final String ID = "coordinationpage";
+
     private static final Duration PATIENCE = Duration.ofSeconds(1);
     private static final Duration FOR_AN_ACTION = Duration.ofSeconds(10);
     private static final int MOST_AWAITED = 16;
@@ -41,7 +47,7 @@ public final class CoordinationPageEndpoint {
     private final @Nullable String token;
     private final @Nullable DurableView durable;
 
-    /** Answers other instances from now on. */
+    /** Answers other instances from now on, as far as the access to this endpoint permits. */
     public CoordinationPageEndpoint(
             String node,
             PageSettings settings,
@@ -50,7 +56,8 @@ public final class CoordinationPageEndpoint {
             Timeline timeline) {
         this.node = node;
         this.settings = settings;
-        token = settings.actions() ? new SecureNonces().hex() : null;
+        Access access = access(beans);
+        token = settings.actions() && access == Access.UNRESTRICTED ? new SecureNonces().hex() : null;
         DistributedLockManager locks = beans.getBean(DistributedLockManager.class);
         SnapshotReader own = new SnapshotReader(
                 node,
@@ -65,10 +72,20 @@ public final class CoordinationPageEndpoint {
                 ? null
                 : new DurableView(listeners, beans.getBean(TimeSource.class), settings.hideData());
         DurableOrders orders = listeners == null ? null : new DurableOrders(listeners, beans, settings.hideData());
-        instances = new Instances(channel, own, new Actions(beans, locks, timeline, settings, token, orders));
+        instances = new Instances(
+                access == Access.NONE ? null : channel,
+                own,
+                new Actions(beans, locks, timeline, settings, token, orders));
         if (channel != null) {
             Channel.Subscription unused = channel.watch(timeline::changed);
         }
+    }
+
+    /** Actuator checks only requests over HTTP. Those of other instances come over the links. */
+    private static Access access(ApplicationContext beans) {
+        return beans.getBeanProvider(EndpointAccessResolver.class)
+                .getIfAvailable(() -> new PropertiesEndpointAccessResolver(beans.getEnvironment()))
+                .accessFor(EndpointId.of(ID), Access.UNRESTRICTED);
     }
 
     /** {@return the state of all instances, to be written as JSON} The search narrows the locks by their name and key. */
@@ -93,6 +110,9 @@ public final class CoordinationPageEndpoint {
         instances
                 .ask(nodes, question, PATIENCE)
                 .forEach((from, answer) -> snapshots.put(from, Objects.requireNonNull(answer.snapshot())));
+        if (token == null) {
+            snapshots.replaceAll((from, snapshot) -> snapshot.withoutActions());
+        }
         return snapshots;
     }
 
@@ -105,8 +125,8 @@ public final class CoordinationPageEndpoint {
     /** {@return the outcome of an action that the overview has offered} */
     @WriteOperation
     public Map<String, String> act(String action, String node, String target, String token, SecurityContext security) {
-        if (!settings.actions()) {
-            throw refused("Actions are off. Set coordination.page.actions=true.");
+        if (this.token == null) {
+            throw refused("Actions are off. " + Actions.HOW_TO_ENABLE);
         }
         Action order = new Action(bounded(action), bounded(node), bounded(target), bounded(token));
         Question question =

@@ -29,6 +29,29 @@ record Snapshot(
         List<Event> timeline,
         List<Problem> problems) {
 
+    /** For a page without actions. It must not pass on the tokens of other instances. */
+    Snapshot withoutActions() {
+        return new Snapshot(
+                node,
+                version,
+                null,
+                held,
+                waiting,
+                links,
+                locks,
+                permits,
+                leaders.stream()
+                        .map(it -> new Leader(it.node, it.group, it.term, it.millis, null))
+                        .toList(),
+                operations,
+                states,
+                deadLetters,
+                timeline,
+                problems.stream()
+                        .map(it -> new Problem(it.id, it.sentence, it.remedy, it.details, null))
+                        .toList());
+    }
+
     record Link(
             String node,
             boolean up,

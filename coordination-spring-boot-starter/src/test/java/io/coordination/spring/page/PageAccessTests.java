@@ -1,0 +1,131 @@
+package io.coordination.spring.page;
+
+import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.coordination.channel.Cause;
+import io.coordination.channel.PeerChannel;
+import io.coordination.jdbc.CopiesOnAStore;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseState;
+import io.coordination.lock.Resource;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Two copies have the actions of the page, and Actuator restricts the access at one of them. */
+class PageAccessTests {
+
+    @RegisterExtension
+    final CopiesOnAStore copies = new CopiesOnAStore();
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"endpoints.access.max-permitted", "endpoints.access.default", "endpoint.coordinationpage.access"
+            })
+    void aReadOnlyInstanceOffersNoActionAndCarriesOutNone(String property) throws InterruptedException {
+        ConfigurableApplicationContext open = start("open", Application.class);
+        eventually(() ->
+                assertThat(overview(open).at("/leaders/0/action").isObject()).isTrue());
+        ConfigurableApplicationContext capped =
+                start("capped", Application.class, "--management." + property + "=read-only");
+
+        try (Lease own = acquire(capped, "own");
+                Lease other = acquire(open, "other")) {
+            eventually(() -> {
+                JsonNode page = overview(capped);
+                assertThat(page.path("locks")).hasSizeGreaterThan(1);
+                assertThat(page.path("instances").findValuesAsString("answers")).containsExactly("true", "true");
+                assertThat(page.findValues("action")).allMatch(JsonNode::isNull);
+            });
+            eventually(() -> {
+                JsonNode page = overview(open);
+                assertThat(page.path("instances").findValuesAsString("answers")).containsExactly("true", "true");
+                assertThat(page.findValues("action"))
+                        .filteredOn(JsonNode::isObject)
+                        .isNotEmpty()
+                        .allMatch(action -> action.path("node").asString().equals("open"));
+            });
+
+            assertThat(page(open)
+                            .act("release", "capped", "own " + own.token(), "token", SecurityContext.NONE)
+                            .get("outcome"))
+                    .startsWith("Refused: actions are off");
+            assertThatExceptionOfType(InvalidEndpointRequestException.class)
+                    .isThrownBy(() -> page(capped)
+                            .act("release", "open", "other " + other.token(), "token", SecurityContext.NONE));
+            assertThat(own.state()).isEqualTo(LeaseState.HELD);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"endpoints.access.max-permitted=none", "endpoint.coordinationpage.enabled=false"})
+    void anInstanceWithoutAccessHasNoPageThatCouldAnswer(String property) {
+        assertThat(start("closed", Application.class, "--management." + property)
+                        .getBeansOfType(CoordinationPageEndpoint.class))
+                .isEmpty();
+    }
+
+    @Test
+    void anInstanceWhoseOwnResolverDeniesAccessDoesNotAnswer() {
+        ConfigurableApplicationContext open = start("open", Application.class);
+        ConfigurableApplicationContext closed = start("closed", WithoutAccess.class);
+
+        eventually(() -> {
+            assertThat(overview(open).path("problems").findValuesAsString("sentence"))
+                    .contains("closed is linked, but did not answer within 1 s.");
+            assertThat(closed.getBean(PeerChannel.class).counts().refused(Cause.DESTINATION))
+                    .isPositive();
+        });
+    }
+
+    private ConfigurableApplicationContext start(String node, Class<?> application, String... arguments) {
+        Stream<String> common = Stream.of(
+                "--coordination.node-id=" + node,
+                "--coordination.page.actions=true",
+                "--coordination.peers.direct=false",
+                "--management.endpoints.web.exposure.include=coordinationpage");
+        return copies.start(
+                "REDIS",
+                List.of(application),
+                Stream.concat(common, Stream.of(arguments)).toArray(String[]::new));
+    }
+
+    private static Lease acquire(ConfigurableApplicationContext copy, String name) throws InterruptedException {
+        return copy.getBean(DistributedLockManager.class).acquire(Resource.named(name));
+    }
+
+    private static CoordinationPageEndpoint page(ConfigurableApplicationContext copy) {
+        return copy.getBean(CoordinationPageEndpoint.class);
+    }
+
+    private static JsonNode overview(ConfigurableApplicationContext copy) {
+        return JsonMapper.shared().valueToTree(page(copy).overview(null));
+    }
+
+    @EnableAutoConfiguration
+    static class Application {}
+
+    @EnableAutoConfiguration
+    static class WithoutAccess {
+
+        @Bean
+        EndpointAccessResolver resolver() {
+            return (endpoint, byDefault) -> Access.NONE;
+        }
+    }
+}
