@@ -4,6 +4,7 @@ import io.coordination.ProcessId;
 import io.coordination.channel.Cause;
 import io.coordination.channel.Channel;
 import io.coordination.channel.LinkException;
+import io.coordination.channel.Member;
 import io.coordination.channel.MemberState;
 import io.coordination.channel.PeerChannel;
 import io.coordination.channel.PeerChannelBuilder;
@@ -13,6 +14,7 @@ import io.coordination.time.Alarm;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,9 @@ import org.slf4j.event.Level;
  * <p>Threads: any. Blocking: never; the store is called on the workers, one call at a time.
  */
 public final class Discovery {
+    /** The consequence and the remedy if a copy is {@link #unreachable}, for people. */
+    public static final String UNREACHABLE_ADVICE = UnreachableCopies.ADVICE;
+
     private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
 
     /** An entry lives for so many intervals. */
@@ -54,6 +59,7 @@ public final class Discovery {
 
     // In the call of the store
     private final Roster roster;
+    private final UnreachableCopies unreachable = new UnreachableCopies();
     private @Nullable Contacts contacts;
 
     // In steps
@@ -117,6 +123,11 @@ public final class Discovery {
     /** {@return why this process finds no others, for people; null if it does} */
     public @Nullable String problem() {
         return problem;
+    }
+
+    /** {@return the copies that have stayed registered without a link for five renewals} A killed copy expires earlier. */
+    public List<Member> unreachable() {
+        return unreachable.among(channel.members());
     }
 
     /** {@return completes when the channel knows the others, or the store has failed} Registers, and stays registered. */
@@ -194,6 +205,7 @@ public final class Discovery {
             registry.put(id, self, contacts().ownDetails, roster.interval().multipliedBy(LIFETIME));
         }
         read();
+        unreachable.update(roster.others(), channel.members(), roster.interval());
     }
 
     private void read() {
