@@ -1,5 +1,7 @@
 package io.coordination.spring.actuate;
 
+import io.coordination.channel.Member;
+import io.coordination.discovery.Discovery;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
@@ -12,7 +14,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
@@ -20,12 +24,13 @@ import org.springframework.boot.health.contributor.Status;
 
 /**
  * Down if no lock can be taken: without a majority of the instances, or while the database or Redis does not answer. Out of service while the vote of this instance
- * does not count yet, and while operations wait for turns that abandoned bodies hold. Messages and elections are only shown. The detail {@code problems} explains
- * what is wrong.
+ * does not count yet, and while operations wait for turns that abandoned bodies hold. Messages, elections and unreachable copies are only shown.
+ * The detail {@code problems} explains what is wrong.
  */
 public final class CoordinationHealthIndicator extends AbstractHealthIndicator {
 
     private static final Resource PROBE = Resource.named("coordination-health");
+    private static final int MAX_REASONS = 3;
 
     private final CoordinationNode node;
     private final DistributedLockManager locks;
@@ -90,6 +95,9 @@ public final class CoordinationHealthIndicator extends AbstractHealthIndicator {
         if (apart != null) {
             problems.add(apart);
         }
+        if (peers != null) {
+            addUnreachable(peers.unreachable(), builder, problems);
+        }
         if (!problems.isEmpty()) {
             builder.withDetail("problems", problems);
         }
@@ -143,6 +151,19 @@ public final class CoordinationHealthIndicator extends AbstractHealthIndicator {
         builder.withDetail("state", Words.of(state))
                 .withDetail("votersUp", peers.votersUpInWords())
                 .withDetail("tokensRiseBy", peers.tokensRiseBy());
+    }
+
+    /** The status stays. All copies report one that is cut off, so a probe would otherwise restart or drain them all. */
+    private static void addUnreachable(List<Member> copies, Health.Builder builder, List<String> problems) {
+        if (copies.isEmpty()) {
+            return;
+        }
+        builder.withDetail("unreachable", copies.stream().map(Member::node).toList());
+        problems.add(copies.stream()
+                .limit(MAX_REASONS)
+                .map(copy -> copy.node() + " is registered, but cannot be reached: "
+                        + Objects.requireNonNullElse(copy.problem(), "it is silent.") + " ")
+                .collect(Collectors.joining("", "", Discovery.UNREACHABLE_ADVICE)));
     }
 
     private static void outOfServiceUnlessDown(Health.Builder builder) {

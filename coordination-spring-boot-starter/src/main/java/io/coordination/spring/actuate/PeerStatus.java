@@ -60,6 +60,11 @@ public final class PeerStatus {
         return discovery == null ? null : discovery.problem();
     }
 
+    /** The registered copies that cannot be reached; empty if the instances are listed. */
+    List<Member> unreachable() {
+        return discovery == null ? List.of() : discovery.unreachable();
+    }
+
     PeerReport report() {
         return new PeerReport(
                 cluster,

@@ -70,12 +70,14 @@ final class Instances {
         looks.execute(() -> read(write(new Answer(null, null)), Answer.class));
     }
 
-    /** The node ids of all known instances, this one included. */
+    /** The node ids of the instances to ask, this one included. */
     List<String> nodes() {
         return Stream.concat(
                         channel == null
                                 ? Stream.empty()
-                                : channel.members().stream().map(Member::node),
+                                : channel.members().stream()
+                                        .filter(member -> !SnapshotReader.isNewCopy(member, channel))
+                                        .map(Member::node),
                         Stream.of(own.node()))
                 .toList();
     }

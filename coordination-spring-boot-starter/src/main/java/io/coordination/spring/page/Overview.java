@@ -1,5 +1,6 @@
 package io.coordination.spring.page;
 
+import io.coordination.discovery.Discovery;
 import io.coordination.spring.page.Snapshot.Event;
 import io.coordination.spring.page.Snapshot.Letter;
 import io.coordination.spring.page.Snapshot.Link;
@@ -109,12 +110,16 @@ record Overview(
                         .filter(link -> link.node().equals(node) && !link.up())
                         .forEach(link -> reasons.put(from.node(), Objects.toString(link.problem(), "it is silent."))));
         if (!reasons.isEmpty()) {
+            boolean staysRegistered = all(answers.values(), Snapshot::links)
+                    .anyMatch(link -> link.node().equals(node) && Boolean.TRUE.equals(link.unreachable()));
             return Stream.of(new Problem(
                     "instance " + node,
                     node + " cannot be reached by "
                             + (reasons.size() > 3 ? reasons.size() + " instances" : String.join(", ", reasons.keySet()))
-                            + ".",
-                    "Check that it runs, and the network to it. If it has died, its locks are free when their leases run out.",
+                            + (staysRegistered ? ", although it is registered." : "."),
+                    staysRegistered
+                            ? Discovery.UNREACHABLE_ADVICE
+                            : "Check that it runs, and the network to it. If it has died, its locks are free when their leases run out.",
                     reasons,
                     null));
         }
@@ -123,7 +128,7 @@ record Overview(
                 : Stream.of(new Problem(
                         "instance " + node,
                         node + " is linked, but did not answer within 1 s.",
-                        "Check whether it is paused or overloaded, and whether it exposes this endpoint too.",
+                        "Check whether it is paused or overloaded, and whether it exposes this endpoint too and permits access to it.",
                         Map.of(),
                         null));
     }

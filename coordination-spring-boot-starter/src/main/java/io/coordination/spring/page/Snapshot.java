@@ -52,11 +52,13 @@ record Snapshot(
                         .toList());
     }
 
+    /** @param unreachable whether the node has stayed registered without a link; null from release 0.2 */
     record Link(
             String node,
             boolean up,
             @Nullable String problem,
-            @Nullable String detour) {}
+            @Nullable String detour,
+            @Nullable Boolean unreachable) {}
 
     /** @param heldBy the node of the holder, or else the holder that the store has named */
     record Lock(

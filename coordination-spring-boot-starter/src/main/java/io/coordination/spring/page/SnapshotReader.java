@@ -4,6 +4,7 @@ import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.DeadLetter;
 import io.coordination.causal.KeptDeadLetters;
 import io.coordination.channel.Channel;
+import io.coordination.channel.Member;
 import io.coordination.discovery.Discovery;
 import io.coordination.election.GroupStatus;
 import io.coordination.election.InstanceCoordinator;
@@ -55,12 +56,7 @@ record SnapshotReader(
                 token,
                 (int) all.stream().filter(lock -> lock.held() != null).count(),
                 all.stream().mapToInt(LockStatus::waiting).sum(),
-                each(Channel.class)
-                        .flatMap(channel -> channel.members().stream())
-                        .filter(member -> member.linked() == null || member.detour() != null)
-                        .map(member ->
-                                new Link(member.node(), member.linked() != null, member.problem(), member.detour()))
-                        .toList(),
+                links(),
                 locks.read(withoutWaitersForPermits(all, permits), question, most),
                 locks.readPermits(permits, question, most),
                 leaders(),
@@ -93,6 +89,30 @@ record SnapshotReader(
 
     private <T> Stream<T> each(Class<T> type) {
         return beans.getBeanProvider(type).stream();
+    }
+
+    /** A new copy is left out until it has linked, or has become unreachable. */
+    private List<Link> links() {
+        Set<String> unreachable = each(Discovery.class)
+                .flatMap(discovery -> discovery.unreachable().stream())
+                .map(Member::node)
+                .collect(Collectors.toSet());
+        return each(Channel.class)
+                .flatMap(channel -> channel.members().stream()
+                        .filter(member -> !isNewCopy(member, channel) || unreachable.contains(member.node())))
+                .filter(member -> member.linked() == null || member.detour() != null)
+                .map(member -> new Link(
+                        member.node(),
+                        member.linked() != null,
+                        member.problem(),
+                        member.detour(),
+                        unreachable.contains(member.node())))
+                .toList();
+    }
+
+    /** Whether the member is discovered, and has never been linked. */
+    static boolean isNewCopy(Member member, Channel channel) {
+        return channel.discovers() && member.process() == null;
     }
 
     private Stream<GroupStatus> groups() {
