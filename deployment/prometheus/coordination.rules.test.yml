@@ -321,6 +321,34 @@ tests:
         eval_time: 12m
         exp_samples: []
 
+  - name: one copy is killed and replaced, and another stays registered without a link
+    interval: 15s
+    input_series:
+      - series: 'coordination_peers_round_trip_seconds{job="shop", instance="shop-0", node="killed"}'
+        values: '0.002x19 NaN stale'
+      - series: 'coordination_peers_unreachable{job="shop", instance="shop-0", node="killed"}'
+        values: '0x20 stale'
+      - series: 'coordination_peers_round_trip_seconds{job="shop", instance="shop-0", node="new"}'
+        values: '_x24 NaN 0.002x60'
+      - series: 'coordination_peers_unreachable{job="shop", instance="shop-0", node="new"}'
+        values: '_x24 0x61'
+      - series: 'coordination_peers_round_trip_seconds{job="shop", instance="shop-0", node="cut-off"}'
+        values: '0.002x20 NaN+0x40 0.002x20'
+      - series: 'coordination_peers_unreachable{job="shop", instance="shop-0", node="cut-off"}'
+        values: '0x21 1x39 0x20'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 6m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 14m
+        exp_samples:
+          - labels: 'ALERTS{alertname="CoordinationCopyUnreachable", alertstate="firing", severity="critical", job="shop", node="cut-off"}'
+            value: 1
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 17m
+        exp_samples: []
+
   - name: an instance stands still for some seconds of each minute
     interval: 15s
     input_series:

@@ -195,7 +195,10 @@ groups:
     rules:
       - alert: CoordinationPeerGone
         # Without a link there is no round trip, and the meter says NaN: the only value that is not equal to itself.
-        expr: count by (job, node) (coordination_peers_round_trip_seconds != coordination_peers_round_trip_seconds) > 0
+        # A copy that leaves takes its meters with it. One that stays registered has the next alert.
+        expr: |
+          count by (job, node) (coordination_peers_round_trip_seconds != coordination_peers_round_trip_seconds) > 0
+            unless on (job, node) coordination_peers_unreachable > 0
         for: 5m
         labels:
           severity: warning
@@ -205,6 +208,18 @@ groups:
             If it does not run, start it: with one more voter down there may be no locks. If it runs, "problem" in the section "peers" of
             /actuator/coordination of the others says why they do not reach it.
           runbook: docs/operating.md#coordinationpeergone
+
+      - alert: CoordinationCopyUnreachable
+        expr: count by (job, node) (coordination_peers_unreachable > 0)
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.node }} of {{ $labels.job }} is registered, but {{ $value }} of the other copies cannot reach it'
+          description: >-
+            These copies share locks, but have no link for messages. The log and the health of the others have the reason. Check
+            coordination.peers.secret, the certificates, the network between the copies, and that the store carries messages.
+          runbook: docs/operating.md#coordinationcopyunreachable
 
       - alert: CoordinationPeerSuspected
         expr: avg_over_time(coordination_peers_members{state="suspected"}[15m]) > 0.1

@@ -8,6 +8,7 @@ import io.coordination.spring.metrics.MessageMeters;
 import io.coordination.spring.metrics.MetersBinding;
 import io.coordination.spring.metrics.OperationMeters;
 import io.coordination.spring.metrics.StateMeters;
+import io.coordination.spring.metrics.UnlistedNodeMeters;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import java.util.List;
@@ -70,7 +71,11 @@ public final class CoordinationMetricsAutoConfiguration {
         return new BacklogMeters(beans, own.time(), own.scheduler());
     }
 
-    /** Only listed instances have meters of their own: workers come and go. */
+    @Bean
+    UnlistedNodeMeters coordinationUnlistedNodeMeters(OwnProcess own, BeanFactory beans) {
+        return new UnlistedNodeMeters(beans, own.time(), own.scheduler());
+    }
+
     @Bean
     MetersBinding coordinationMetersBinding(CoordinationProperties properties, OwnProcess own, BeanFactory beans) {
         List<String> others = properties.peers().members().keySet().stream()

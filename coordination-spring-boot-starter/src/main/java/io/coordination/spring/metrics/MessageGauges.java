@@ -3,9 +3,11 @@ package io.coordination.spring.metrics;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.MessagesStatus;
 import io.coordination.causal.MessagesStatus.MemberProgress;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
 /** The gauges of messages. */
@@ -41,13 +43,17 @@ public final class MessageGauges {
                 synchronizer,
                 MessageGauges::longestHeldBack);
         for (String node : listed) {
-            meters.with("node", node)
-                    .gauge(
-                            "behind",
-                            "Own messages that another instance has not handled",
-                            synchronizer,
-                            of(status -> behind(status, node)));
+            Gauge unused = behind(meters.with("node", node), synchronizer, node::equals);
         }
+    }
+
+    /** Registers the gauge of the messages that these nodes have not handled. */
+    static Gauge behind(Meters meters, CrossInstanceSynchronizer synchronizer, Predicate<String> nodes) {
+        return meters.gauge(
+                "behind",
+                "Own messages that another instance has not handled",
+                synchronizer,
+                of(status -> unhandled(status, nodes)));
     }
 
     private static ToDoubleFunction<CrossInstanceSynchronizer> of(ToDoubleFunction<MessagesStatus> value) {
@@ -60,9 +66,9 @@ public final class MessageGauges {
     }
 
     /** A node may have two processes for a while, after a restart. */
-    private static double behind(MessagesStatus status, String node) {
+    private static double unhandled(MessagesStatus status, Predicate<String> nodes) {
         return status.members().stream()
-                .filter(member -> member.process().nodeId().equals(node))
+                .filter(member -> nodes.test(member.process().nodeId()))
                 .mapToDouble(MemberProgress::unhandled)
                 .reduce(Double::sum)
                 .orElse(Double.NaN);

@@ -25,7 +25,7 @@ public final class MetersBinding implements SmartInitializingSingleton {
 
     /**
      * @param executor the name of the executor of operations
-     * @param listed node ids of the other instances that get meters of their own
+     * @param listed node ids of the other instances whose meters stay while they are gone
      */
     public MetersBinding(BeanFactory beans, String executor, List<String> listed) {
         this.beans = beans;
@@ -39,8 +39,10 @@ public final class MetersBinding implements SmartInitializingSingleton {
         beans.getBean(LockMeters.class).bindTo(registry);
         ifUnique(ThreadedLeaseStore.class, it -> StoreMeters.bind(it, registry));
         PeerLeaseStore store = beans.getBeanProvider(PeerLeaseStore.class).getIfAvailable();
-        beans.getBeanProvider(PeerChannel.class)
-                .ifAvailable(channel -> new PeerMeters(channel, store, listed).bindTo(registry));
+        beans.getBeanProvider(PeerChannel.class).ifAvailable(channel -> {
+            new PeerMeters(channel, store, listed).bindTo(registry);
+            ifUnique(UnlistedNodeMeters.class, it -> it.bindTo(registry, channel, listed));
+        });
 
         beans.getBean(OperationMeters.class).bindTo(registry);
         ifUnique(AtomicOperationExecutor.class, it -> new OperationGauges(executor, it).bindTo(registry));

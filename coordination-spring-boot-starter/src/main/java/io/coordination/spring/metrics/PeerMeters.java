@@ -9,6 +9,7 @@ import io.coordination.channel.MemberState;
 import io.coordination.channel.PeerChannel;
 import io.coordination.peer.PeerLeaseStore;
 import io.coordination.peer.PeerState;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The meters of links to other instances, and of the vote. */
 public final class PeerMeters {
+
+    static final String PREFIX = "coordination.peers.";
 
     private final PeerChannel channel;
     private final @Nullable PeerLeaseStore store;
@@ -31,14 +34,14 @@ public final class PeerMeters {
     }
 
     public void bindTo(MeterRegistry registry) {
-        Meters meters = new Meters(registry, "coordination.peers.");
+        Meters meters = new Meters(registry, PREFIX);
         for (MemberState state : MemberState.values()) {
             meters.with("state", dashed(state))
                     .gauge("members", "Other instances", channel, it -> count(it, member -> member.state() == state));
         }
         meters.gauge("detours", "Links through the store", channel, it -> count(it, member -> member.detour() != null));
         for (String node : listed) {
-            meters.with("node", node).nanos("round.trip", "The last ping", channel, it -> roundTrip(it, node));
+            Gauge unused = roundTrip(meters.with("node", node), channel, node::equals);
         }
         for (Lane lane : Lane.values()) {
             Meters ofLane = meters.with("lane", dashed(lane));
@@ -77,13 +80,18 @@ public final class PeerMeters {
         return channel.members().stream().filter(counts).count();
     }
 
-    private static double roundTrip(PeerChannel channel, String node) {
+    /** Registers the gauge of the longest round trip to these nodes. */
+    static Gauge roundTrip(Meters meters, PeerChannel channel, Predicate<String> nodes) {
+        return meters.nanos("round.trip", "The last ping", channel, it -> longestRoundTrip(it, nodes));
+    }
+
+    private static double longestRoundTrip(PeerChannel channel, Predicate<String> nodes) {
         return channel.members().stream()
-                .filter(member -> member.node().equals(node))
+                .filter(member -> nodes.test(member.node()))
                 .map(Member::roundTrip)
                 .filter(Objects::nonNull)
                 .mapToDouble(Duration::toNanos)
-                .findFirst()
+                .max()
                 .orElse(Double.NaN);
     }
 }

@@ -53,24 +53,28 @@ class MetersTests {
                 .toList();
 
         assertThat(queries).hasSizeGreaterThan(40);
-        try (ConfigurableApplicationContext shop = startWithADurableTopic()) {
+        try (ConfigurableApplicationContext shop = startCopyWithADurableTopic();
+                ConfigurableApplicationContext copy = startCopyWithADurableTopic()) {
             await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
                 Scrape scrape = Scrape.read(scrapeBoxes()
-                        + shop.getBean(PrometheusMeterRegistry.class).scrape());
+                        + shop.getBean(PrometheusMeterRegistry.class).scrape()
+                        + copy.getBean(PrometheusMeterRegistry.class).scrape());
                 assertThat(queries)
                         .allSatisfy(query -> assertThat(scrape.lacks(query)).isEmpty());
             });
         }
     }
 
-    /** The box office has none. */
-    private static ConfigurableApplicationContext startWithADurableTopic() {
+    /** The box office has no durable topic, and its instances are listed. */
+    private static ConfigurableApplicationContext startCopyWithADurableTopic() {
         return new SpringApplicationBuilder(Shop.class)
                 .web(WebApplicationType.NONE)
                 .properties(
                         "spring.config.name=shop",
                         "spring.sql.init.mode=never",
-                        "coordination.store=local",
+                        "spring.datasource.url=jdbc:h2:mem:meters;DB_CLOSE_DELAY=-1",
+                        "coordination.store=jdbc",
+                        "coordination.peers.direct=false",
                         "coordination.messages.topics.invoices.publish=durable")
                 .run();
     }

@@ -1,0 +1,111 @@
+package io.coordination.spring.metrics;
+
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.channel.Member;
+import io.coordination.channel.PeerChannel;
+import io.coordination.discovery.Discovery;
+import io.coordination.runtime.Workers;
+import io.coordination.time.Scheduler;
+import io.coordination.time.TimeSource;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+
+/**
+ * The gauges by node of copies and workers. Their names change with each start, so their gauges are removed when they leave.
+ */
+public final class UnlistedNodeMeters {
+
+    /** The channel reports no change when a registration appears or expires, so the members are polled. */
+    private static final long PAUSE = Duration.ofSeconds(1).toNanos();
+
+    private final BeanFactory beans;
+    private final TimeSource time;
+    private final Scheduler scheduler;
+
+    /** A registry runs filters and listeners of the application, which must not delay the timer. */
+    private final Executor thread = Workers.onDemand("coordination-node-meters");
+
+    /** @param beans has the synchronizer and the discovery, if there are any, when the meters are bound */
+    public UnlistedNodeMeters(BeanFactory beans, TimeSource time, Scheduler scheduler) {
+        this.beans = beans;
+        this.time = time;
+        this.scheduler = scheduler;
+    }
+
+    /** Follows the members until the scheduler is closed. */
+    void bindTo(MeterRegistry registry, PeerChannel channel, List<String> listed) {
+        new Poller(registry, channel, listed).poll();
+    }
+
+    private final class Poller {
+
+        private final MeterRegistry registry;
+        private final PeerChannel channel;
+        private final List<String> listed;
+        private final @Nullable CrossInstanceSynchronizer messages =
+                beans.getBeanProvider(CrossInstanceSynchronizer.class).getIfUnique();
+        private final @Nullable Discovery discovery =
+                beans.getBeanProvider(Discovery.class).getIfUnique();
+        private final Map<String, List<Gauge>> gaugesByTag = new HashMap<>();
+        private final NodeTags tags = new NodeTags();
+
+        Poller(MeterRegistry registry, PeerChannel channel, List<String> listed) {
+            this.registry = registry;
+            this.channel = channel;
+            this.listed = listed;
+        }
+
+        void poll() {
+            try {
+                update();
+            } finally {
+                Scheduler.Scheduled unused = scheduler.at(time.nanos() + PAUSE, () -> thread.execute(this::poll));
+            }
+        }
+
+        private void update() {
+            Set<String> wanted = tags.update(channel.members().stream()
+                    .map(Member::node)
+                    .filter(node -> !listed.contains(node))
+                    .toList());
+            gaugesByTag.forEach((tag, gauges) -> {
+                if (!wanted.contains(tag)) {
+                    gauges.forEach(registry::remove);
+                }
+            });
+            gaugesByTag.keySet().retainAll(wanted);
+            wanted.forEach(tag -> gaugesByTag.computeIfAbsent(tag, this::register));
+        }
+
+        private List<Gauge> register(String tag) {
+            Predicate<String> nodes = node -> tags.covers(tag, node);
+            Meters peers = new Meters(registry, PeerMeters.PREFIX).with("node", tag);
+            List<Gauge> gauges = new ArrayList<>(List.of(PeerMeters.roundTrip(peers, channel, nodes)));
+            if (messages != null) {
+                gauges.add(MessageGauges.behind(
+                        new Meters(registry, MessageMeters.PREFIX).with("node", tag), messages, nodes));
+            }
+            if (discovery != null) {
+                gauges.add(peers.gauge(
+                        "unreachable",
+                        "Copies that stay registered without a link",
+                        discovery,
+                        it -> it.unreachable().stream()
+                                .map(Member::node)
+                                .filter(nodes)
+                                .count()));
+            }
+            return gauges;
+        }
+    }
+}
