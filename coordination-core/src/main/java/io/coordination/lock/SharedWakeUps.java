@@ -9,8 +9,10 @@ import io.coordination.channel.MalformedMessageException;
 import io.coordination.channel.Member;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Wake-ups between processes, for stores that send none. They travel as short texts over links, a database or Redis.
@@ -25,30 +27,43 @@ public final class SharedWakeUps implements WakeUps {
     /** The receiver of a wake-up that says that a resource may be free. */
     public static final String EVERYBODY = "";
 
+    /** The processes that a carrier reaches. */
+    private enum Reach {
+        SOME,
+        ALL,
+        OUTSIDERS_TOO
+    }
+
     private final String self;
-    private final boolean reachesAll;
+    private final Reach reach;
     private volatile Consumer<List<String>> carrier;
     private final List<Consumer<? super Resource>> listeners = new CopyOnWriteArrayList<>();
+    private final List<Function<String, Optional<String>>> decryptions = new CopyOnWriteArrayList<>();
 
     /** The carrier takes a text for all processes, with or without this one, and may lose it. */
     public SharedWakeUps(ProcessId self, Consumer<String> carrier) {
-        this(self, texts -> texts.forEach(carrier), true);
+        this(self, texts -> texts.forEach(carrier), Reach.ALL);
     }
 
-    private SharedWakeUps(ProcessId self, Consumer<List<String>> carrier, boolean reachesAll) {
+    private SharedWakeUps(ProcessId self, Consumer<List<String>> carrier, Reach reach) {
         this.self = self.toString();
-        this.reachesAll = reachesAll;
+        this.reach = reach;
         this.carrier = carrier;
     }
 
     /** Wake-ups that may not reach all processes of the store. They reach none before {@link #useLinks}. */
     public static SharedWakeUps partial(ProcessId self) {
-        return new SharedWakeUps(self, texts -> {}, false);
+        return new SharedWakeUps(self, texts -> {}, Reach.SOME);
     }
 
     /** As the constructor, with a carrier that takes several texts in one call. */
     public static SharedWakeUps inBatches(ProcessId self, Consumer<List<String>> carrier) {
-        return new SharedWakeUps(self, carrier, true);
+        return new SharedWakeUps(self, carrier, Reach.ALL);
+    }
+
+    /** As the constructor, with a carrier that outsiders can read. It takes several texts in one call. */
+    public static SharedWakeUps exposed(ProcessId self, Consumer<List<String>> carrier) {
+        return new SharedWakeUps(self, carrier, Reach.OUTSIDERS_TOO);
     }
 
     public static SharedWakeUps over(Channel channel, ProcessId self) {
@@ -59,7 +74,17 @@ public final class SharedWakeUps implements WakeUps {
 
     /** If false, a holder must assume that other processes wait, and waiters must poll. */
     public boolean reachesAll() {
-        return reachesAll;
+        return reach != Reach.SOME;
+    }
+
+    /** If true, outsiders can read the carrier, so a store must encrypt its texts. {@link #free} and {@link #wanted} never encrypt. */
+    public boolean isExposed() {
+        return reach == Reach.OUTSIDERS_TOO;
+    }
+
+    /** Receives the encrypted texts of a store from now on. They must have one line. The function returns empty for any other text, and does not block. */
+    public void addDecryption(Function<String, Optional<String>> decryption) {
+        decryptions.add(decryption);
     }
 
     /** Sends and receives over this channel from now on. */
@@ -94,16 +119,16 @@ public final class SharedWakeUps implements WakeUps {
         send(List.of(text(holder, resource)));
     }
 
-    /** Sends texts that {@link #text} has made. */
+    /** Sends texts that {@link #text} has made, encrypted or not. */
     public void send(List<String> texts) {
         if (!texts.isEmpty()) {
             carrier.accept(texts);
         }
     }
 
-    /** Receives a text that {@link #text} has made. Throws {@link IllegalArgumentException} if it is no wake-up. */
+    /** Receives a text that {@link #text} has made, encrypted or not. Throws {@link IllegalArgumentException} if it is no wake-up. */
     public void received(String text) {
-        String[] parts = text.split("\n", -1);
+        String[] parts = decrypted(text).split("\n", -1);
         if (parts.length != 3) {
             throw new IllegalArgumentException("It has " + parts.length + " lines, and not 3.");
         }
@@ -111,6 +136,16 @@ public final class SharedWakeUps implements WakeUps {
         if (parts[0].equals(EVERYBODY) || parts[0].equals(self)) {
             mayBeFree(resource);
         }
+    }
+
+    private String decrypted(String text) {
+        if (text.contains("\n")) {
+            return text;
+        }
+        return decryptions.stream()
+                .flatMap(decryption -> decryption.apply(text).stream())
+                .findFirst()
+                .orElse(text);
     }
 
     /** Tells only the listeners in this process. */

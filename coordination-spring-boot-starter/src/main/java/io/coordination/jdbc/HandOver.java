@@ -39,7 +39,7 @@ record HandOver(
                 .filter(ticket -> !ticket.isEmpty())
                 .min(Comparator.comparingLong(LeaseRow::micros))
                 .orElse("");
-        if (others.isEmpty() || row.othersWait() == LeaseRow.UNLISTED) {
+        if (others.isEmpty() || row.mustWakeAll()) {
             // A refused waiter may not have joined the queue yet
             return new HandOver(row, isByHolder, true, first, 0, SharedWakeUps.EVERYBODY);
         }
@@ -51,5 +51,11 @@ record HandOver(
                 first,
                 row.othersWait(),
                 losesItsPlace ? SharedWakeUps.EVERYBODY : LeaseRow.process(first));
+    }
+
+    /** Whether a waiter cannot decrypt the wake-up. Releases 0.1 and 0.2 wait as the next ticket, or unlisted. */
+    boolean wakesEarlierRelease() {
+        return before.othersWait() == LeaseRow.UNLISTED
+                || (!before.next().isEmpty() && !LeaseRow.decrypts(before.next()));
     }
 }

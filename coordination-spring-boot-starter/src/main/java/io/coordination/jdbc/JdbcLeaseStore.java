@@ -48,6 +48,10 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     private final OwnConnections database;
     private final LockTable table;
     private final @Nullable SharedWakeUps wakeUps;
+
+    /** Null unless outsiders can read the wake-ups. */
+    private final @Nullable WakeUpEncryption encryption;
+
     private final FailureIsolation isolation;
     private final AtomicReference<@Nullable LeaseProtocol> protocol = new AtomicReference<>();
     private volatile boolean isDurable;
@@ -62,6 +66,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
         this.database = new OwnConnections(dataSource, patience);
         this.table = table;
         this.wakeUps = wakeUps;
+        this.encryption = wakeUps != null && wakeUps.isExposed() ? WakeUpEncryption.of(table, wakeUps) : null;
         this.isolation = new FailureIsolation(this::blocked, patience);
     }
 
@@ -197,8 +202,8 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
 
     private List<AcquireAnswer> acquireAll(List<LeaseRequest> requests) {
         return requests.stream().allMatch(request -> request.permit() == null)
-                ? waking((jdbc, texts) -> protocol(jdbc).acquire(jdbc, requests, texts))
-                : waking((jdbc, texts) -> new PermitSearch(protocol(jdbc), jdbc, texts).acquire(requests));
+                ? waking((jdbc, toSend) -> protocol(jdbc).acquire(jdbc, requests, toSend))
+                : waking((jdbc, toSend) -> new PermitSearch(protocol(jdbc), jdbc, toSend).acquire(requests));
     }
 
     private List<RenewAnswer> renewAll(List<LeaseRequest> requests) {
@@ -206,17 +211,25 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     }
 
     private List<ReleaseAnswer> releaseAll(List<LeaseRelease> releases) {
-        return waking((jdbc, texts) -> protocol(jdbc).release(jdbc, releases, texts));
+        return waking((jdbc, toSend) -> protocol(jdbc).release(jdbc, releases, toSend));
     }
 
     /** Sends the wake-ups after the connection is given back, as sending may need one. */
-    private <T> T waking(BiFunction<JdbcTemplate, Set<String>, T> statements) {
-        Set<String> texts = new LinkedHashSet<>();
+    private <T> T waking(BiFunction<JdbcTemplate, Set<WakeUp>, T> statements) {
+        Set<WakeUp> toSend = new LinkedHashSet<>();
         try {
-            return database.run(jdbc -> statements.apply(jdbc, texts));
+            return database.run(jdbc -> {
+                if (encryption != null) {
+                    // Before a ticket is in a row, so that this process can read the wake-up for it
+                    encryption.readKeyIfNeeded(jdbc);
+                }
+                return statements.apply(jdbc, toSend);
+            });
         } finally {
             if (wakeUps != null) {
-                wakeUps.send(List.copyOf(texts));
+                wakeUps.send(toSend.stream()
+                        .map(encryption == null ? WakeUp::text : encryption::text)
+                        .toList());
             }
         }
     }
@@ -239,8 +252,8 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
 
     private LeaseProtocol protocol(JdbcTemplate jdbc) {
         if (protocol.get() == null) {
-            protocol.compareAndSet(
-                    null, new LeaseProtocol(new LockRows(jdbc, table), wakeUps != null && wakeUps.reachesAll()));
+            LockRows rows = new LockRows(jdbc, table, encryption == null ? "" : LeaseRow.DECRYPTS);
+            protocol.compareAndSet(null, new LeaseProtocol(rows, wakeUps != null && wakeUps.reachesAll()));
         }
         return Objects.requireNonNull(protocol.get());
     }

@@ -24,7 +24,7 @@ import org.springframework.jdbc.core.JdbcOperations;
 
 /**
  * The statements that take, renew and release a batch of leases, in their order. Without waiters in other instances, taking and releasing need one statement. Every step may be
- * repeated. The texts of wake-ups are collected, to be sent when the connection is free again.
+ * repeated. Wake-ups are collected, to be sent when the connection is free again.
  */
 final class LeaseProtocol {
 
@@ -38,6 +38,12 @@ final class LeaseProtocol {
     /** The tickets of this store that may have a row in a queue. */
     private final Set<Waiter> queued = ConcurrentHashMap.newKeySet();
 
+    /**
+     * The holder that each next ticket of this store has told that it waits. It tells a holder only once. Otherwise an outsider could test a guessed key:
+     * send a wake-up for it, and watch for the notification of the refused attempt.
+     */
+    private final Map<Waiter, String> toldHolders = new ConcurrentHashMap<>();
+
     /** @param wakesAll whether wake-ups reach every instance */
     LeaseProtocol(LockRows rows, boolean wakesAll) {
         this.rows = rows;
@@ -49,13 +55,13 @@ final class LeaseProtocol {
         return rows;
     }
 
-    List<AcquireAnswer> acquire(JdbcOperations jdbc, List<LeaseRequest> requests, Set<String> wakeUps) {
+    List<AcquireAnswer> acquire(JdbcOperations jdbc, List<LeaseRequest> requests, Set<WakeUp> wakeUps) {
         List<Claim> claims = requests.stream().map(rows::claim).toList();
         Map<String, LeaseRow> taken = rows.take(jdbc, claims);
         List<AcquireAnswer> answers = new ArrayList<>();
         List<Waiter> joining = new ArrayList<>();
         List<Waiter> served = new ArrayList<>();
-        List<String> untrusted = new ArrayList<>();
+        List<LeaseRow> untrusted = new ArrayList<>();
         for (int i = 0; i < requests.size(); i++) {
             LeaseRequest request = requests.get(i);
             Claim claim = claims.get(i);
@@ -67,19 +73,22 @@ final class LeaseProtocol {
             Waiter waiter = new Waiter(claim.id(), request.ticket());
             if (row.owner().equals(claim.owner())) {
                 answers.add(granted(request, row));
+                toldHolders.remove(waiter);
                 if (queued.contains(waiter)) {
                     served.add(waiter);
                 }
-                if (row.othersWait() == LeaseRow.UNLISTED) {
-                    untrusted.add(row.id());
-                    wakeUps.add(SharedWakeUps.text(SharedWakeUps.EVERYBODY, request.resource()));
+                if (row.mustWakeAll()) {
+                    untrusted.add(row);
+                    wakeUps.add(new WakeUp(
+                            SharedWakeUps.EVERYBODY, request.resource(), row.othersWait() == LeaseRow.UNLISTED));
                 }
             } else {
                 answers.add(busy(row));
                 if (!row.next().equals(claim.owner())) {
                     joining.add(waiter);
-                } else if (wakesAll && row.isHeld()) {
-                    wakeUps.add(SharedWakeUps.text(LeaseRow.process(row.owner()), request.resource()));
+                } else if (wakesAll && row.isHeld() && !row.owner().equals(toldHolders.put(waiter, row.owner()))) {
+                    wakeUps.add(new WakeUp(
+                            LeaseRow.process(row.owner()), request.resource(), !LeaseRow.decrypts(row.owner())));
                 }
             }
         }
@@ -114,11 +123,12 @@ final class LeaseProtocol {
         return answers;
     }
 
-    List<ReleaseAnswer> release(JdbcOperations jdbc, List<LeaseRelease> releases, Set<String> wakeUps) {
+    List<ReleaseAnswer> release(JdbcOperations jdbc, List<LeaseRelease> releases, Set<WakeUp> wakeUps) {
         Map<String, LeaseRelease> byId = new HashMap<>();
         releases.forEach(release -> byId.put(rows.id(release.resource()), release));
         List<Waiter> withdrawn = new ArrayList<>();
         byId.forEach((id, release) -> withdrawn.add(new Waiter(id, release.ticket())));
+        withdrawn.forEach(toldHolders::remove);
         withdrawn.removeIf(waiter -> !queued.remove(waiter));
         if (!withdrawn.isEmpty()) {
             // If this fails, the waiters count as dead ones
@@ -126,7 +136,7 @@ final class LeaseProtocol {
             rows.markQueuesChanged(jdbc, withdrawn.stream().map(Waiter::lock).toList());
         }
         List<String> tickets = byId.values().stream()
-                .map(release -> release.ticket().toString())
+                .map(release -> rows.text(release.ticket()))
                 .toList();
         boolean isDone = rows.releaseUnwanted(jdbc, List.copyOf(byId.keySet()), tickets) == releases.size();
         for (int attempt = 0; !isDone; attempt++) {
@@ -140,11 +150,11 @@ final class LeaseProtocol {
     }
 
     /** Returns false if a row has changed between reading and writing it. */
-    private boolean handOver(JdbcOperations jdbc, Map<String, LeaseRelease> byId, Set<String> wakeUps) {
+    private boolean handOver(JdbcOperations jdbc, Map<String, LeaseRelease> byId, Set<WakeUp> wakeUps) {
         Map<LeaseRow, LeaseRelease> open = new HashMap<>();
         for (LeaseRow row : rows.read(jdbc, List.copyOf(byId.keySet())).values()) {
             LeaseRelease release = Objects.requireNonNull(byId.get(row.id()));
-            String ticket = release.ticket().toString();
+            String ticket = rows.text(release.ticket());
             if (row.owner().equals(ticket) || row.next().equals(ticket)) {
                 open.put(row, release);
             }
@@ -157,11 +167,11 @@ final class LeaseProtocol {
                         .toList());
         List<HandOver> handOvers = new ArrayList<>();
         open.forEach((row, release) -> {
-            HandOver handOver = HandOver.of(row, release.ticket().toString(), queues.apply(row.id()));
+            HandOver handOver = HandOver.of(row, rows.text(release.ticket()), queues.apply(row.id()));
             handOvers.add(handOver);
             String woken = handOver.wakes();
             if (woken != null) {
-                wakeUps.add(SharedWakeUps.text(woken, release.resource()));
+                wakeUps.add(new WakeUp(woken, release.resource(), handOver.wakesEarlierRelease()));
             }
         });
         return handOvers.isEmpty() || rows.handOver(jdbc, handOvers) == handOvers.size();
@@ -182,10 +192,10 @@ final class LeaseProtocol {
     }
 
     /** Drops all dead waiters at once. The living ones are woken, and join again with their tickets. */
-    private void beginQueuesAnew(JdbcOperations jdbc, List<String> locks) {
+    private void beginQueuesAnew(JdbcOperations jdbc, List<LeaseRow> locks) {
         if (!locks.isEmpty()) {
-            waiters.clear(jdbc, locks);
-            rows.forgetUnlistedWaiters(jdbc, locks);
+            waiters.clear(jdbc, locks.stream().map(LeaseRow::id).toList());
+            rows.forgetWaiters(jdbc, locks);
         }
     }
 

@@ -15,18 +15,24 @@ import java.time.temporal.ChronoUnit;
  * @param tokenBase of the latest grant
  * @param remaining microseconds until the lease ends; not positive if it is free
  * @param next the ticket that is served next; empty if none is chosen
- * @param othersWait 0 if no further ticket waits, {@link #UNLISTED}, or from {@link #QUEUED} on
+ * @param othersWait 0 if no further ticket waits, {@link #UNLISTED}, {@link #UNTRUSTED}, or from {@link #QUEUED} on
  */
 record LeaseRow(String id, String owner, String thread, long tokenBase, long remaining, String next, int othersWait) {
 
     /** Microseconds for which a free lock is reserved for the next ticket. */
     static final long RESERVATION = 250_000;
 
-    /** The queue does not say who waits, so all must be woken. Releases 0.1 and 0.2 write this value, and read any other but 0 alike. */
+    /** An instance of release 0.1 or 0.2 waits, and is in no queue, so all must be woken. These releases read any value but 0 alike. */
     static final int UNLISTED = 1;
 
+    /** The next ticket has missed its turn. More waiters in the queue may be dead, so all must be woken. */
+    static final int UNTRUSTED = 2;
+
     /** All further waiters are in the queue. The value rises when one leaves, so that a release does not choose that one. */
-    static final int QUEUED = 2;
+    static final int QUEUED = 3;
+
+    /** Stands before the time of a ticket whose process can decrypt wake-ups. Releases 0.1 and 0.2 never parse the time. */
+    static final String DECRYPTS = "+";
 
     /** @param now SQL for the present time */
     static String columns(String now) {
@@ -52,6 +58,16 @@ record LeaseRow(String id, String owner, String thread, long tokenBase, long rem
     /** The time in the text of a ticket; 0 for the empty text. */
     static long micros(String ticket) {
         return ticket.isEmpty() ? 0 : Long.parseLong(ticket.substring(ticket.lastIndexOf('@') + 1));
+    }
+
+    /** Whether the process of this ticket can decrypt wake-ups. */
+    static boolean decrypts(String ticket) {
+        return ticket.startsWith(DECRYPTS, ticket.lastIndexOf('@') + 1);
+    }
+
+    /** Whether the queue cannot say whom to wake. */
+    boolean mustWakeAll() {
+        return othersWait == UNLISTED || othersWait == UNTRUSTED;
     }
 
     boolean isHeld() {

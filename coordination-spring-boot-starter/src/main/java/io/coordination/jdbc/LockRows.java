@@ -30,9 +30,16 @@ final class LockRows {
     private final Dialect dialect;
     private final String now;
     private final TakeRules rules;
+    private final String ticketMark;
 
-    /** @throws IllegalStateException if locks do not work on this database */
-    LockRows(JdbcOperations jdbc, LockTable table) {
+    /**
+     * Reads the format of the table.
+     *
+     * @param ticketMark {@link LeaseRow#DECRYPTS}, or empty
+     * @throws IllegalStateException if locks do not work on this database
+     */
+    LockRows(JdbcOperations jdbc, LockTable table, String ticketMark) {
+        this.ticketMark = ticketMark;
         this.dialect = Dialect.of(jdbc);
         dialect.requireLocks(jdbc);
         this.table = table.name();
@@ -45,13 +52,18 @@ final class LockRows {
         return format.id(List.of(resource.name(), resource.key()));
     }
 
+    /** A ticket of this process as rows have it. */
+    String text(Ticket ticket) {
+        return ticket.owner() + "@" + ticketMark + ticket.micros();
+    }
+
     Claim claim(LeaseRequest request) {
         Resource resource = request.resource();
         return new Claim(
                 id(resource),
                 format.fit(resource.name()),
                 format.fit(resource.key()),
-                request.ticket().toString(),
+                text(request.ticket()),
                 request.ticket().micros(),
                 format.fit(printable(request.holder().thread())),
                 Sql.micros(request.lease()));
@@ -91,7 +103,7 @@ final class LockRows {
                 claim.thread(),
                 claim.lease(),
                 claim.id(),
-                released.toString());
+                text(released));
         return dialect.update(jdbc, update, Commit.DURABLE) == 1;
     }
 
@@ -177,15 +189,20 @@ final class LockRows {
 
     /** Makes a release that has read the queues of these locks before read them again. */
     void markQueuesChanged(JdbcOperations jdbc, List<String> ids) {
-        Sql update = new Sql(update() + "others_wait = " + LeaseRow.QUEUED
-                + " + mod(others_wait - 1, 1000000) where others_wait >= " + LeaseRow.QUEUED + " and ");
+        Sql update = new Sql(update() + "others_wait = " + LeaseRow.QUEUED + " + mod(others_wait + 1 - "
+                + LeaseRow.QUEUED + ", 1000000) where others_wait >= " + LeaseRow.QUEUED + " and ");
         dialect.update(jdbc, update.add(dialect.in("id", ids)), Commit.MAY_BE_LOST);
     }
 
-    /** All waiters of these locks must be woken afterwards. */
-    void forgetUnlistedWaiters(JdbcOperations jdbc, List<String> ids) {
-        Sql update = new Sql(update() + "others_wait = 0 where others_wait = " + LeaseRow.UNLISTED + " and ");
-        dialect.update(jdbc, update.add(dialect.in("id", ids)), Commit.MAY_BE_LOST);
+    /** All waiters of these locks must be woken afterwards. A row stays as it is if an instance of 0.1 or 0.2 has marked it since it was read. */
+    void forgetWaiters(JdbcOperations jdbc, List<LeaseRow> read) {
+        read.stream()
+                .collect(Collectors.groupingBy(
+                        LeaseRow::othersWait, Collectors.mapping(LeaseRow::id, Collectors.toList())))
+                .forEach((othersWait, ids) -> {
+                    Sql update = new Sql(update() + "others_wait = 0 where others_wait = " + othersWait + " and ");
+                    dialect.update(jdbc, update.add(dialect.in("id", ids)), Commit.MAY_BE_LOST);
+                });
     }
 
     /** Returns the rows of those locks that have one. One statement for each thousand. */

@@ -25,7 +25,7 @@ import org.springframework.jdbc.core.JdbcOperations;
  * Answers a batch of acquisitions in which some {@linkplain LeaseRequest#permit() search for a permit}. PostgreSQL finds and takes permits in one
  * statement. Other databases read the rows of the permits first. A search that loses its permit to another one begins again.
  */
-record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<String> wakeUps) {
+record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<WakeUp> wakeUps) {
 
     private static final int ATTEMPTS = 4;
 
@@ -122,8 +122,8 @@ record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<String> wak
         return found;
     }
 
-    private static boolean isAvailable(@Nullable LeaseRow row, LeaseRequest search) {
-        return row == null || row.isAvailableTo(search.ticket().toString());
+    private boolean isAvailable(@Nullable LeaseRow row, LeaseRequest search) {
+        return row == null || row.isAvailableTo(protocol.rows().text(search.ticket()));
     }
 
     private static Stream<Permit> permits(Permit first, int reach) {

@@ -16,7 +16,7 @@ package io.coordination.jdbc;
  */
 record TakeRules(String table, String lastColumn, String lastValue, String now) {
 
-    private static final String COLUMNS =
+    static final String COLUMNS =
             "id, lock_name, lock_key, owner, ticket, thread, token_base, lease_until, next_owner, next_ticket, others_wait";
 
     /** The columns of an insert, in brackets. */
@@ -54,8 +54,9 @@ record TakeRules(String table, String lastColumn, String lastValue, String now) 
         String becomesNext = "held.next_ticket = 0 and held.others_wait = 0";
         String changes = "token_base = case when not (" + mine + ") and " + free
                 + " then greatest(held.token_base + 1, asked.token_base) else held.token_base end"
-                + ", others_wait = case when " + granted + " then case when held.others_wait <> 0 and " + nextHasMissed
-                + " then " + LeaseRow.UNLISTED
+                + ", others_wait = case when " + granted + " then case when held.others_wait >= " + LeaseRow.QUEUED
+                + " and " + nextHasMissed
+                + " then " + LeaseRow.UNTRUSTED
                 + " else held.others_wait end when held.others_wait = 0 and held.next_owner not in ('', asked.owner) then "
                 + LeaseRow.QUEUED
                 + " else held.others_wait end"

@@ -34,7 +34,7 @@ record WaiterRows(LockRows rows) {
                         waiter.id(),
                         "coordination-waiter",
                         waiter.lock(),
-                        waiter.ticket().toString(),
+                        rows.text(waiter.ticket()),
                         waiter.ticket().micros(),
                         "",
                         0))

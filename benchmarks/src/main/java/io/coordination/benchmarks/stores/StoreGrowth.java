@@ -32,7 +32,8 @@ public final class StoreGrowth {
             jdbc.execute("alter system set fsync = off");
             jdbc.execute("select pg_reload_conf()");
             int copies = jdbc.update(
-                    "insert into coordination_lock select other.* from coordination_lock one, generate_series(1, ?) n, jsonb_populate_record(one, jsonb_build_object('id', left(repeat(md5(n::text), 2), length(one.id)))) other",
+                    "insert into coordination_lock select other.* from coordination_lock one, generate_series(1, ?) n, jsonb_populate_record(one, jsonb_build_object('id', left(repeat(md5(n::text), 2), length(one.id)))) other"
+                            + " where one.lock_key = 'first'",
                     count);
             if (copies != count) {
                 throw new IllegalStateException(

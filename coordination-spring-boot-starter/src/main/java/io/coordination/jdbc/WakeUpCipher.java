@@ -1,0 +1,81 @@
+package io.coordination.jdbc;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import javax.crypto.Cipher;
+import javax.crypto.SecretKey;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/** Encrypts the text of a wake-up with AES-GCM. The result is one line: nonce, ciphertext and tag in base64. Safe for any thread. */
+final class WakeUpCipher {
+
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private static final int KEY_BYTES = 32;
+    private static final int NONCE_BYTES = 12;
+    private static final int TAG_BYTES = 16;
+
+    /** Texts are filled with zeros up to a multiple of this, to hide their length. They contain no zeros themselves. */
+    private static final int PADDED_BYTES = 256;
+
+    private final SecretKey key;
+
+    /** @param key any text, so that an edited row does not stop the locks; its digest is the key of AES */
+    WakeUpCipher(String key) {
+        this.key = new SecretKeySpec(HexFormat.of().parseHex(TableFormat.digest(List.of(key))), "AES");
+    }
+
+    static String newKey() {
+        return HexFormat.of().formatHex(random(KEY_BYTES));
+    }
+
+    String encrypt(String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        byte[] padded = Arrays.copyOf(bytes, (bytes.length / PADDED_BYTES + 1) * PADDED_BYTES);
+        byte[] nonce = random(NONCE_BYTES);
+        try {
+            return Base64.getEncoder()
+                    .encodeToString(ByteBuffer.allocate(NONCE_BYTES + padded.length + TAG_BYTES)
+                            .put(nonce)
+                            .put(cipher(Cipher.ENCRYPT_MODE, nonce).doFinal(padded))
+                            .array());
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("A wake-up could not be encrypted. The JDK must provide AES-GCM.", e);
+        }
+    }
+
+    /** Returns empty unless the text was encrypted with this key. */
+    Optional<String> decrypt(String encrypted) {
+        try {
+            byte[] bytes = Base64.getDecoder().decode(encrypted);
+            if (bytes.length < NONCE_BYTES + PADDED_BYTES + TAG_BYTES) {
+                return Optional.empty();
+            }
+            byte[] padded = cipher(Cipher.DECRYPT_MODE, bytes).doFinal(bytes, NONCE_BYTES, bytes.length - NONCE_BYTES);
+            return Optional.of(new String(padded, StandardCharsets.UTF_8).replace("\0", ""));
+        } catch (GeneralSecurityException | IllegalArgumentException foreign) {
+            return Optional.empty();
+        }
+    }
+
+    /** @param nonce begins with the nonce */
+    private Cipher cipher(int mode, byte[] nonce) throws GeneralSecurityException {
+        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+        cipher.init(mode, key, new GCMParameterSpec(TAG_BYTES * Byte.SIZE, nonce, 0, NONCE_BYTES));
+        return cipher;
+    }
+
+    private static byte[] random(int length) {
+        byte[] bytes = new byte[length];
+        RANDOM.nextBytes(bytes);
+        return bytes;
+    }
+}

@@ -1,0 +1,95 @@
+package io.coordination.jdbc;
+
+import io.coordination.lock.SharedWakeUps;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.jdbc.core.JdbcOperations;
+
+/**
+ * Hides wake-ups from roles that may not read the table of locks, as PostgreSQL shows notifications to every role. The key is a row of that table, so that
+ * applications need no migration. Safe for any thread.
+ *
+ * <p>If the row is deleted, the next process makes a new key. The others read the row again after a wake-up that they cannot decrypt.
+ */
+final class WakeUpEncryption {
+
+    /** The id and the lock name of the row. */
+    private static final String ROW = "coordination-wake-up-key";
+
+    /** Wake-ups for other tables of the database cannot be decrypted either, and may come all the time. */
+    private static final long REREAD_INTERVAL = TimeUnit.SECONDS.toNanos(1);
+
+    private final String table;
+    private volatile @Nullable WakeUpCipher cipher;
+    private volatile boolean mayBeOutdated;
+    private volatile long mayRereadAt = System.nanoTime();
+
+    private WakeUpEncryption(LockTable table) {
+        this.table = table.name();
+    }
+
+    /** From now on {@code wakeUps} receives encrypted texts too. */
+    static WakeUpEncryption of(LockTable table, SharedWakeUps wakeUps) {
+        WakeUpEncryption encryption = new WakeUpEncryption(table);
+        wakeUps.addDecryption(encryption::decrypt);
+        return encryption;
+    }
+
+    void readKeyIfNeeded(JdbcOperations jdbc) {
+        if (cipher == null) {
+            cipher = new WakeUpCipher(readOrCreateKey(jdbc));
+        } else if (mayBeOutdated && System.nanoTime() - mayRereadAt >= 0) {
+            mayBeOutdated = false;
+            mayRereadAt = System.nanoTime() + REREAD_INTERVAL;
+            cipher = new WakeUpCipher(readOrCreateKey(jdbc));
+        }
+    }
+
+    /** The text to send. The key must have been read. */
+    String text(WakeUp wakeUp) {
+        return wakeUp.isForEarlierRelease()
+                ? wakeUp.text()
+                : Objects.requireNonNull(cipher).encrypt(wakeUp.text());
+    }
+
+    private Optional<String> decrypt(String encrypted) {
+        WakeUpCipher known = cipher;
+        if (known == null) {
+            // This process has not asked for any lock
+            return Optional.empty();
+        }
+        Optional<String> text = known.decrypt(encrypted);
+        if (text.isEmpty()) {
+            mayBeOutdated = true;
+        }
+        return text;
+    }
+
+    private String readOrCreateKey(JdbcOperations jdbc) {
+        List<String> keys = readKey(jdbc);
+        if (keys.isEmpty()) {
+            // The largest token base keeps every release from sweeping the row
+            jdbc.update(
+                    "insert into " + table + " (" + TakeRules.COLUMNS + ") values (?, ?, ?, '', 0, '', ?, 0, '', 0, 0)"
+                            + Dialect.of(jdbc).unlessPresent(),
+                    ROW,
+                    ROW,
+                    WakeUpCipher.newKey(),
+                    Long.MAX_VALUE);
+            keys = readKey(jdbc);
+        }
+        if (keys.isEmpty()) {
+            throw new ConcurrencyFailureException(
+                    "The row " + ROW + " of " + table + " was deleted while it was read.");
+        }
+        return keys.get(0);
+    }
+
+    private List<String> readKey(JdbcOperations jdbc) {
+        return jdbc.query("select lock_key from " + table + " where id = ?", (row, number) -> row.getString(1), ROW);
+    }
+}
