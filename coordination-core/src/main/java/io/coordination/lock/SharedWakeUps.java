@@ -56,11 +56,6 @@ public final class SharedWakeUps implements WakeUps {
         return new SharedWakeUps(self, texts -> {}, Reach.SOME);
     }
 
-    /** As the constructor, with a carrier that takes several texts in one call. */
-    public static SharedWakeUps inBatches(ProcessId self, Consumer<List<String>> carrier) {
-        return new SharedWakeUps(self, carrier, Reach.ALL);
-    }
-
     /** As the constructor, with a carrier that outsiders can read. It takes several texts in one call. */
     public static SharedWakeUps exposed(ProcessId self, Consumer<List<String>> carrier) {
         return new SharedWakeUps(self, carrier, Reach.OUTSIDERS_TOO);

@@ -52,7 +52,7 @@ public final class PostgresWakeUps implements AutoCloseable {
     public PostgresWakeUps(DataSource dataSource, DataSource listening, ProcessId self, Duration patience) {
         this.listening = listening;
         this.database = new OwnConnections(dataSource, patience);
-        this.wakeUps = SharedWakeUps.inBatches(self, this::send);
+        this.wakeUps = SharedWakeUps.exposed(self, this::send);
         this.mailbox = new PostgresMailbox(database);
         this.listener = new Thread(this::listen, "coordination-wake-ups");
         listener.setDaemon(true);

@@ -1,0 +1,71 @@
+package io.coordination.compatibility.data;
+
+import io.coordination.ProcessId;
+import io.coordination.jdbc.JdbcLeaseStore;
+import io.coordination.jdbc.PostgresWakeUps;
+import io.coordination.lock.AcquireAnswer;
+import io.coordination.lock.Holder;
+import io.coordination.lock.LeaseRequest;
+import io.coordination.lock.Resource;
+import io.coordination.lock.Ticket;
+import io.coordination.time.Moment;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.sql.DataSource;
+import org.awaitility.Awaitility;
+
+/** An instance of any {@link Build} on PostgreSQL, with one ticket for one lock. It never polls. It uses only the API of 0.1. */
+final class NotifiedInstance implements AutoCloseable {
+
+    static final String KEY = "ada-lovelace-4711";
+
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Resource ACCOUNT = Resource.of("account", KEY);
+
+    private final PostgresWakeUps postgres;
+    private final JdbcLeaseStore store;
+    private final LeaseRequest request;
+    private final Set<Resource> heard = ConcurrentHashMap.newKeySet();
+
+    NotifiedInstance(DataSource database, String application, long ticket) {
+        ProcessId self = new ProcessId("box-" + ticket, 1);
+        postgres = new PostgresWakeUps(database, self, PATIENCE);
+        store = new JdbcLeaseStore(
+                database, new Product(database, application).lockTable(), PATIENCE, postgres.wakeUps());
+        request = new LeaseRequest(
+                ACCOUNT, new Ticket(ticket, self), Duration.ofHours(1), new Holder(self, "main"), new Moment(0, 0));
+        Object unused = postgres.wakeUps().subscribe(heard::add);
+        awaitNotifications();
+    }
+
+    boolean acquire() throws SQLException {
+        return store.acquire(request) instanceof AcquireAnswer.Granted;
+    }
+
+    void release() throws SQLException {
+        store.release(ACCOUNT, request.ticket());
+    }
+
+    /** Whether a wake-up for the lock has come since the last call. */
+    boolean wasWoken() {
+        awaitNotifications();
+        return heard.remove(ACCOUNT);
+    }
+
+    /** Notifications keep their order, so all earlier ones have come when a marker has. */
+    private void awaitNotifications() {
+        Resource marker = Resource.of("marker", UUID.randomUUID().toString());
+        Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(() -> {
+            postgres.wakeUps().free(marker);
+            return heard.contains(marker);
+        });
+    }
+
+    @Override
+    public void close() {
+        postgres.close();
+    }
+}

@@ -1,0 +1,159 @@
+package io.coordination.compatibility.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import java.lang.reflect.Constructor;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.postgresql.PGConnection;
+import org.postgresql.PGNotification;
+import org.slf4j.LoggerFactory;
+import org.springframework.test.util.ReflectionTestUtils;
+
+/** Today's product encrypts its wake-ups on PostgreSQL. Released instances cannot read those, and 0.1 would wait until the lease ends. */
+@ParameterizedClass
+@MethodSource("io.coordination.compatibility.data.Format#all")
+class ReleasedWakeUpsTests {
+
+    private final Build released;
+    private final DataSource database;
+    private final List<AutoCloseable> instances = new ArrayList<>();
+    private final Logger logger = (Logger) LoggerFactory.getLogger("io.coordination.lock");
+    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+
+    ReleasedWakeUpsTests(Format format) throws Exception {
+        released = format.writer();
+        Store store = StoreKind.POSTGRESQL.create();
+        store.createTables(released);
+        database = (DataSource) store.connections();
+        log.start();
+        logger.addAppender(log);
+    }
+
+    @AfterEach
+    void noInstanceHasWarned() throws Exception {
+        for (AutoCloseable instance : instances) {
+            instance.close();
+        }
+        logger.detachAppender(log);
+        assertThat(List.copyOf(log.list)).noneMatch(event -> event.getLevel().isGreaterOrEqual(Level.WARN));
+    }
+
+    @Test
+    void aReleasedWaiterAndTodaysHolderWakeEachOther() throws Exception {
+        assertWakeEachOther(start(Build.TODAY), start(released));
+    }
+
+    @Test
+    void todaysWaiterAndAReleasedHolderWakeEachOther() throws Exception {
+        assertWakeEachOther(start(released), start(Build.TODAY));
+    }
+
+    @Test
+    void aReleasedWaiterBehindTodaysIsWoken() throws Exception {
+        Instance holder = start(Build.TODAY);
+        Instance first = start(Build.TODAY);
+        Instance second = start(released);
+        queueUp(holder, first, second);
+
+        holder.release();
+        assertThat(first.wasWoken()).isTrue();
+        assertThat(second.wasWoken()).isTrue();
+        assertThat(first.acquire()).isTrue();
+        assertThat(second.acquire()).isFalse();
+
+        assertHandsOver(first, second);
+    }
+
+    @Test
+    void aReleasedWaiterBeforeTodaysQueueIsWoken() throws Exception {
+        Instance holder = start(Build.TODAY);
+        Instance first = start(released);
+        Instance second = start(Build.TODAY);
+        queueUp(holder, first, second);
+
+        assertHandsOver(holder, first);
+        assertHandsOver(first, second);
+    }
+
+    @Test
+    void aReleasedInstanceThatDoesNotWantTheLockCausesNoClearName() throws Exception {
+        Instance idle = start(released);
+        Instance holder = start(Build.TODAY);
+        Instance waiter = start(Build.TODAY);
+        try (Connection listening = database.getConnection();
+                Statement statement = listening.createStatement()) {
+            statement.execute("listen coordination_lock");
+
+            assertWakeEachOther(holder, waiter);
+
+            assertThat(idle.wasWoken()).isFalse();
+            // The answer to a statement brings all earlier notifications
+            statement.execute("select 1");
+            assertThat(Stream.of(listening.unwrap(PGConnection.class).getNotifications())
+                            .map(PGNotification::getParameter))
+                    .isNotEmpty()
+                    .noneMatch(text -> text.contains(NotifiedInstance.KEY));
+        }
+    }
+
+    private static void assertWakeEachOther(Instance holder, Instance waiter) {
+        queueUp(holder, waiter);
+        assertThat(holder.wasWoken()).as("the holder hears of the waiter").isTrue();
+        assertHandsOver(holder, waiter);
+    }
+
+    private static void queueUp(Instance holder, Instance... waiters) {
+        assertThat(holder.acquire()).isTrue();
+        for (Instance waiter : waiters) {
+            assertThat(waiter.acquire()).isFalse();
+        }
+    }
+
+    private static void assertHandsOver(Instance holder, Instance waiter) {
+        boolean unused = waiter.wasWoken();
+        holder.release();
+        assertThat(waiter.wasWoken()).as("the waiter is woken").isTrue();
+        assertThat(waiter.acquire()).isTrue();
+    }
+
+    /** With a later ticket than the instances before it. */
+    private Instance start(Build build) throws Exception {
+        Constructor<?> constructor = build.classes()
+                .loadClass(NotifiedInstance.class.getName())
+                .getDeclaredConstructor(DataSource.class, String.class, long.class);
+        constructor.setAccessible(true);
+        AutoCloseable instance =
+                (AutoCloseable) constructor.newInstance(database, released.application(), instances.size() + 1L);
+        instances.add(instance);
+        return new Instance(instance);
+    }
+
+    /** A {@link NotifiedInstance} of any class loader. */
+    private record Instance(Object loaded) {
+
+        boolean acquire() {
+            return Boolean.TRUE.equals(ReflectionTestUtils.invokeMethod(loaded, "acquire"));
+        }
+
+        void release() {
+            ReflectionTestUtils.invokeMethod(loaded, "release");
+        }
+
+        boolean wasWoken() {
+            return Boolean.TRUE.equals(ReflectionTestUtils.invokeMethod(loaded, "wasWoken"));
+        }
+    }
+}
