@@ -20,7 +20,7 @@ final class Child {
     private final Process process;
     private final Thread reader;
     private final LinkedBlockingQueue<Line> answers = new LinkedBlockingQueue<>();
-    private volatile boolean ready;
+    private volatile long readyAt = Long.MAX_VALUE;
     private volatile boolean isToEnd;
 
     Child(Run run, String classPath, List<String> arguments, Path log, History history) {
@@ -47,7 +47,12 @@ final class Child {
     }
 
     boolean isReady() {
-        return ready;
+        return readyAt != Long.MAX_VALUE;
+    }
+
+    /** When it became ready, by {@link System#nanoTime}. */
+    long readyAt() {
+        return readyAt;
     }
 
     /** Tells it what {@link Orders} understands. */
@@ -149,7 +154,9 @@ final class Child {
     }
 
     private void heard(Line line) {
-        ready |= line.kind() == Kind.READY;
+        if (line.kind() == Kind.READY) {
+            readyAt = line.at();
+        }
         history.heard(run, line);
         if (line.kind() == Kind.LINKS || line.words().equals(Orders.WORDS) && line.kind() != Kind.HELD) {
             answers.add(line);

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -219,6 +220,21 @@ final class Cluster implements AutoCloseable {
                 return nodes.stream().allMatch(other -> other.equals(node) || links.contains(other))
                         && !links.contains("GONE")
                         && !links.contains("SUSPECTED");
+            });
+        }
+    }
+
+    /** Waits until both ends of each pair of copies report a link of this way. */
+    void awaitLinks(Way way) {
+        for (String node : nodes) {
+            String expected = nodes.stream()
+                    .filter(other -> !other.equals(node))
+                    .map(other -> other + "=" + way)
+                    .sorted()
+                    .collect(Collectors.joining(" "));
+            await(node + " has the links " + expected, () -> {
+                child(node).tell("ways");
+                return child(node).answer(Kind.LINKS).words().equals(expected);
             });
         }
     }

@@ -48,7 +48,7 @@ final class History {
             refusals.put(run.node, line);
         }
         if (line.kind() == Kind.SAID || line.kind() == Kind.UNSAID || line.kind() == Kind.HEARD) {
-            talk.add(run, line.kind(), line.words());
+            talk.add(run, line);
         } else if (line.kind() == Kind.CHANGED && !stateVersions.add(line.words())) {
             violations.add("Shared state: " + run + " made version " + line.words() + ", which was made before.");
         } else if (line.kind() == Kind.BROKEN) {
@@ -184,6 +184,16 @@ final class History {
     /** The messages that all instances should hear. */
     synchronized Set<String> published() {
         return talk.published();
+    }
+
+    /** As {@link TalkHistory#published(long, long)}. */
+    synchronized Set<String> published(long from, long until) {
+        return talk.published(from, until);
+    }
+
+    /** As {@link TalkHistory#missed}. */
+    synchronized Set<String> missed(Run run, long from, long until) {
+        return talk.missed(run, from, until);
     }
 
     /** The last lease that a node asked for in vain, if it began to ask after that time. */

@@ -79,7 +79,8 @@ class Instance {
             CrossInstanceSynchronizer messages,
             Voice voice,
             @Value("${process.writer}") String writer,
-            @Value("${process.seed}") long seed) {
-        return new Talk(messages, voice, writer, seed);
+            @Value("${process.seed}") long seed,
+            @Value("${process.talk-pause:200}") int longestPauseMillis) {
+        return new Talk(messages, voice, writer, seed, longestPauseMillis);
     }
 }

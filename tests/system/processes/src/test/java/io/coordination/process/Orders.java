@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /**
  * What whoever started the instance tells it on its standard input: {@code hold SEAT} acquires a lease and keeps it through
- * {@code write} until {@code release}; {@code links} asks how it sees the others.
+ * {@code write} until {@code release}; {@code links} asks how it sees the others, and {@code ways} by which {@link Way} each is linked.
  */
 final class Orders {
 
@@ -48,6 +48,7 @@ final class Orders {
                 case "hold" -> new Thread(() -> hold(words[1]), "holder").start();
                 case "write", "release" -> forHolder.add(words[0]);
                 case "links" -> voice.say(Kind.LINKS, links());
+                case "ways" -> voice.say(Kind.LINKS, ways());
                 default -> voice.say(Kind.BROKEN, "There is no order " + order);
             }
         }
@@ -56,6 +57,15 @@ final class Orders {
     private String links() {
         return channel.members().stream()
                 .map(member -> member.node() + "=" + member.state())
+                .collect(Collectors.joining(" "));
+    }
+
+    /** Release 0.1 cannot answer this. */
+    private String ways() {
+        return channel.members().stream()
+                .filter(member -> member.linked() != null)
+                .map(member -> member.node() + "=" + (member.detour() == null ? Way.DIRECT : Way.STORE))
+                .sorted()
                 .collect(Collectors.joining(" "));
     }
 

@@ -10,11 +10,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces three instances of a release, one after another and under load, by today's, and back.
  *
- * <p>Arguments: the folder of the released jars; stores, or none for all; properties for today's
+ * <p>Arguments: the folder of the released jars; stores and {@linkplain Way ways} of copies, or none for all; properties for today's
  * instances, such as {@code --coordination.store=local} to see that the checks find something.
  */
 final class RollingUpdate {
@@ -58,14 +60,21 @@ final class RollingUpdate {
     private final Cluster cluster;
     private final History history;
 
-    private final HandledMessages messages;
+    /** Null for listed instances. */
+    private final @Nullable Way way;
 
-    private RollingUpdate(Cluster cluster, PrintStream out) {
+    private final HandledMessages messages;
+    private final MessagesOfCopies messagesOfCopies;
+
+    private RollingUpdate(Cluster cluster, @Nullable Way way, PrintStream out) {
         this.out = out;
         this.cluster = cluster;
+        this.way = way;
         this.history = cluster.history();
         cluster.awaitProgress(cluster.nodes);
+        awaitLinksOfCopies();
         this.messages = new HandledMessages(cluster);
+        this.messagesOfCopies = new MessagesOfCopies(cluster);
     }
 
     public static void main(String[] arguments) {
@@ -73,61 +82,101 @@ final class RollingUpdate {
         List<String> chosen = List.of(arguments).subList(1, arguments.length);
         Product today = Product.today(
                 chosen.stream().filter(each -> each.startsWith("--")).toList());
-        List<Store> stores = chosen.stream()
-                .filter(each -> !each.startsWith("--"))
-                .map(each -> Store.valueOf(each.toUpperCase(Locale.ROOT)))
+        List<String> names =
+                chosen.stream().filter(each -> !each.startsWith("--")).toList();
+        List<Store> stores = named(Store.values(), names);
+        List<Way> ways = named(Way.values(), names);
+        List<String> known = Stream.concat(Stream.of(Store.values()), Stream.of(Way.values()))
+                .map(RollingUpdate::name)
                 .toList();
+        if (!known.containsAll(names)) {
+            System.out.println("The arguments must be among " + known + ", but are " + names + ".");
+            System.exit(2);
+        }
         PrintStream out = System.out;
         // What is logged must not come between the verdicts
         System.setOut(System.err);
         boolean passed = true;
-        for (Store store : stores.isEmpty() ? List.of(Store.values()) : stores) {
-            String name = released.name() + "-" + store.name().toLowerCase(Locale.ROOT);
-            try (Cluster cluster = start("update-" + name, store, released)) {
-                RollingUpdate update = new RollingUpdate(cluster, out);
-                for (Product next : List.of(today, released)) {
-                    passed &= update.passes(name + " to " + next.name(), next);
+        for (Store store : stores) {
+            // Instances on a database or Redis are copies that find each other, unless their release cannot do that
+            if (store == Store.PEERS || released.name().equals("0.1")) {
+                passed &= passes(released, today, store, null, out);
+            } else {
+                for (Way way : ways) {
+                    passed &= passes(released, today, store, way, out);
                 }
-            } catch (IllegalStateException stuck) {
-                passed = false;
-                out.println(name + ": FAILED before the update. " + stuck.getMessage());
             }
         }
         System.exit(passed ? 0 : 1);
     }
 
-    /** Instances on a database or Redis are copies that find each other, unless their release cannot do that. */
-    private static Cluster start(String name, Store store, Product released) {
-        String[] arguments = {
-            "--spring.application.name=update",
-            "--coordination.jdbc.initialize-schema=always",
-            "--spring.main.sources=" + InboxListener.class.getName() + "," + StateLoad.class.getName()
-        };
-        return store == Store.PEERS || released.name().equals("0.1")
-                ? new Cluster(name, 1, store, released, arguments)
-                : Cluster.ofCopies(name, Cluster.NODES.size(), store, released, arguments);
+    /** The values that are named, or all if none is. */
+    private static <E extends Enum<E>> List<E> named(E[] all, List<String> names) {
+        List<E> named =
+                Stream.of(all).filter(each -> names.contains(name(each))).toList();
+        return named.isEmpty() ? List.of(all) : named;
+    }
+
+    private static String name(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static boolean passes(Product released, Product today, Store store, @Nullable Way way, PrintStream out) {
+        String name = released.name() + "-" + name(store) + (way == null ? "" : "-" + name(way));
+        try (Cluster cluster = start("update-" + name, store, way, released)) {
+            RollingUpdate update = new RollingUpdate(cluster, way, out);
+            boolean passed = true;
+            for (Product next : List.of(today, released)) {
+                passed &= update.passes(name + " to " + next.name(), next);
+            }
+            return passed;
+        } catch (IllegalStateException stuck) {
+            out.println(name + ": FAILED before the update. " + stuck.getMessage());
+            return false;
+        }
+    }
+
+    private static Cluster start(String name, Store store, @Nullable Way way, Product released) {
+        List<String> arguments = new ArrayList<>(List.of(
+                "--spring.application.name=update",
+                "--coordination.jdbc.initialize-schema=always",
+                "--spring.main.sources=" + InboxListener.class.getName() + "," + StateLoad.class.getName()));
+        if (way == null) {
+            return new Cluster(name, 1, store, released, arguments.toArray(String[]::new));
+        }
+        arguments.add("--coordination.peers.direct=" + (way == Way.DIRECT));
+        // About 40 messages a second from each, so that every start and stop meets some
+        arguments.add("--process.talk-pause=50");
+        return Cluster.ofCopies(name, Cluster.NODES.size(), store, released, arguments.toArray(String[]::new));
     }
 
     /** Prints the verdict as well. */
     private boolean passes(String title, Product next) {
         int known = history.violations().size();
-        String longest = "";
+        String details = "";
+        long began = System.nanoTime();
+        long refused = history.count(Kind.UNSAID);
         try {
             List<Pause> pauses = cluster.nodes.stream()
                     .flatMap(node -> replace(node, next).stream())
                     .toList();
-            longest = "; at most " + Collections.max(pauses, Comparator.comparing(Pause::length));
+            details = "; at most " + Collections.max(pauses, Comparator.comparing(Pause::length));
             pauses.stream()
                     .filter(pause -> !pause.isExplained())
                     .forEach(pause -> history.violated("Longer than the restart explains: " + pause + "."));
+            if (way != null) {
+                cluster.nodes.forEach(messagesOfCopies::awaitAll);
+            }
             messages.check();
+            details += "; " + history.published(began, Long.MAX_VALUE).size() + " messages published, "
+                    + (history.count(Kind.UNSAID) - refused) + " refused";
         } catch (IllegalStateException stuck) {
             cluster.check();
             history.violated(String.valueOf(stuck.getMessage()));
         }
         List<String> violations = history.violations();
         List<String> found = violations.subList(known, violations.size());
-        out.println(title + ": " + (found.isEmpty() ? "passed" : "FAILED") + longest);
+        out.println(title + ": " + (found.isEmpty() ? "passed" : "FAILED") + details);
         found.stream().limit(MOST_PRINTED).forEach(violation -> out.println("    " + violation));
         if (found.size() > MOST_PRINTED) {
             out.println("    and " + (found.size() - MOST_PRINTED) + " more");
@@ -136,10 +185,14 @@ final class RollingUpdate {
     }
 
     private List<Pause> replace(String replaced, Product next) {
+        Child stopping = cluster.child(replaced);
+        if (way != null) {
+            messagesOfCopies.awaitAll(replaced);
+        }
         Progress progress = history.progress();
         progress.forgetPauses();
         long began = System.nanoTime();
-        cluster.child(replaced).terminate();
+        stopping.terminate();
         cluster.start(replaced, next);
         cluster.awaitReady(replaced);
         long ready = System.nanoTime();
@@ -153,6 +206,16 @@ final class RollingUpdate {
                         node, kind, progress.longestPause(node, kind), replaced, Duration.ofNanos(ready - began)));
             }
         }
+        if (way != null) {
+            messagesOfCopies.checkStopped(stopping);
+        }
+        awaitLinksOfCopies();
         return pauses;
+    }
+
+    private void awaitLinksOfCopies() {
+        if (way != null) {
+            cluster.awaitLinks(way);
+        }
     }
 }

@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
@@ -16,19 +18,22 @@ import org.springframework.context.event.EventListener;
 /** Says something to all instances now and then, and tells whoever started it what it says and hears, in that order. */
 class Talk {
 
-    private static final int LONGEST_PAUSE = 200;
+    private static final Logger log = LoggerFactory.getLogger(Talk.class);
 
     private final CrossInstanceSynchronizer messages;
     private final Voice voice;
     private final String writer;
     private final Random random;
+    private final int longestPauseMillis;
     private final CountDownLatch stopped = new CountDownLatch(1);
+    private final Thread talker = new Thread(this::talk, "talker");
 
-    Talk(CrossInstanceSynchronizer messages, Voice voice, String writer, long seed) {
+    Talk(CrossInstanceSynchronizer messages, Voice voice, String writer, long seed, int longestPauseMillis) {
         this.messages = messages;
         this.voice = voice;
         this.writer = writer;
         this.random = new Random(seed);
+        this.longestPauseMillis = longestPauseMillis;
     }
 
     /** What is said afterwards, here or elsewhere, comes after this. */
@@ -39,19 +44,20 @@ class Talk {
 
     @EventListener
     void begin(ApplicationReadyEvent ready) {
-        Thread talker = new Thread(this::talk, "talker");
         talker.setDaemon(true);
         talker.start();
     }
 
+    /** Waits for the last message, so that each announced one is published or reported as refused. */
     @EventListener
-    void end(ContextClosedEvent closed) {
+    void end(ContextClosedEvent closed) throws InterruptedException {
         stopped.countDown();
+        talker.join();
     }
 
     private void talk() {
         try {
-            for (int word = 1; !stopped.await(random.nextInt(LONGEST_PAUSE), TimeUnit.MILLISECONDS); word++) {
+            for (int word = 1; !stopped.await(random.nextInt(longestPauseMillis), TimeUnit.MILLISECONDS); word++) {
                 say(writer + ":" + word);
             }
         } catch (InterruptedException | RuntimeException broken) {
@@ -66,6 +72,7 @@ class Talk {
             Object unused =
                     messages.publish("talk", word, PublishOptions.defaults().withWaitAtMost(Duration.ZERO));
         } catch (MessageRefusedException refused) {
+            log.info("The message {} was refused: {}", word, refused.reason());
             voice.say(Kind.UNSAID, word);
         }
     }

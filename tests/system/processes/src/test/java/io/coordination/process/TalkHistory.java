@@ -9,25 +9,35 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
  * What instances have said to each other, and heard. Knows of each word all that happened before it, from what each process told in its
- * own order; no clock is looked at. Not safe for several threads.
+ * own order; its order needs no clock. Not safe for several threads.
  */
 final class TalkHistory {
 
     private final Map<Run, Teller> tellers = new LinkedHashMap<>();
     private final Map<String, Integer> numbers = new HashMap<>();
     private final List<BitSet> past = new ArrayList<>();
+    private final Map<String, Long> saidAt = new HashMap<>();
     private final Map<String, Run> speakers = new HashMap<>();
     private final Set<String> heardElsewhere = new HashSet<>();
     private final List<String> objections = new ArrayList<>();
 
     void add(Run run, Kind kind, String word) {
         tellers.computeIfAbsent(run, each -> new Teller()).told.add(new Told(kind, word));
+    }
+
+    void add(Run run, Line line) {
+        if (line.kind() == Kind.SAID) {
+            saidAt.put(line.words(), line.at());
+        }
+        add(run, line.kind(), line.words());
     }
 
     /** What cannot be, of all that was told so far. What was heard before its speaker's own line was read is looked at next time. */
@@ -55,6 +65,26 @@ final class TalkHistory {
         return speakers.keySet().stream()
                 .filter(word -> !speakers.get(word).isKilled || heardElsewhere.contains(word))
                 .collect(Collectors.toSet());
+    }
+
+    /** The messages that were published between two times of {@link System#nanoTime}. */
+    Set<String> published(long from, long until) {
+        return published().stream()
+                .filter(word -> saidAt.getOrDefault(word, Long.MIN_VALUE) > from)
+                .filter(word -> saidAt.getOrDefault(word, Long.MAX_VALUE) < until)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The messages since {@code from} that a process has not heard: those until {@code until}, and later ones whose successors it has heard. */
+    Set<String> missed(Run run, long from, long until) {
+        Set<String> due = published(from, until);
+        Teller teller = tellers.getOrDefault(run, new Teller());
+        return published(from, Long.MAX_VALUE).stream()
+                .filter(word -> {
+                    int number = Objects.requireNonNull(numbers.get(word));
+                    return !teller.heard.get(number) && (due.contains(word) || teller.pastOfHeard.get(number));
+                })
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private boolean follow(Run run, Teller teller) {

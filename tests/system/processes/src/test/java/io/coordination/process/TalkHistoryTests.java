@@ -55,6 +55,29 @@ class TalkHistoryTests {
         assertThat(history.published()).containsExactlyInAnyOrder("a/1:1", "b/1:1");
     }
 
+    @Test
+    void aProcessMissesOnlyMessagesOfItsTime() {
+        sayAt(10, 20, 30, 40);
+        history.add(b, Kind.HEARD, "a/1:20");
+
+        assertThat(history.missed(b, 15, 35)).containsExactly("a/1:30");
+    }
+
+    @Test
+    void aGapAfterItsTimeIsMissedToo() {
+        sayAt(10, 20, 30, 40);
+        history.add(b, Kind.HEARD, "a/1:10");
+        history.add(b, Kind.HEARD, "a/1:30");
+
+        assertThat(history.missed(b, 5, 15)).containsExactly("a/1:20");
+    }
+
+    private void sayAt(long... times) {
+        for (long at : times) {
+            history.add(a, new Line(Kind.SAID, Line.NO_SEAT, 0, at, at, at, "a/1:" + at));
+        }
+    }
+
     private void answered() {
         // The lines of b are read before those of a
         history.add(b, Kind.HEARD, "a/1:1");

@@ -1,0 +1,56 @@
+package io.coordination.process;
+
+import io.coordination.process.Line.Kind;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Checks that a process of a copy gets every message that is published from the end of its start until it is told to stop, in both of its listeners.
+ * {@link TalkHistory} finds repetitions and a wrong order. Each loss becomes part of the history. For one thread.
+ */
+final class MessagesOfCopies {
+
+    private static final int MOST_NAMED = 10;
+
+    private final Cluster cluster;
+    private final History history;
+
+    MessagesOfCopies(Cluster cluster) {
+        this.cluster = cluster;
+        this.history = cluster.history();
+    }
+
+    /** Waits until the process of a node has got all messages that were published so far. */
+    void awaitAll(String node) {
+        Child child = cluster.child(node);
+        long now = System.nanoTime();
+        for (String publisher : cluster.nodes) {
+            // A later line shows that the lines about earlier messages have been read
+            cluster.await(publisher + " hears others", () -> history.progress().hasSaid(publisher, Kind.HEARD, now));
+        }
+        try {
+            cluster.await(node + " has all messages", () -> missed(child, now).isEmpty());
+        } catch (IllegalStateException late) {
+            report(child, missed(child, now));
+        }
+    }
+
+    /** A process need not get the messages that are published while it stops, but it must not skip one. */
+    void checkStopped(Child child) {
+        report(child, history.missed(child.run(), child.readyAt(), child.readyAt()));
+    }
+
+    private Set<String> missed(Child child, long until) {
+        Set<String> missed = history.published(child.readyAt(), until);
+        missed.removeAll(new HashSet<>(cluster.journal().handled(child.run().node)));
+        missed.addAll(history.missed(child.run(), child.readyAt(), until));
+        return missed;
+    }
+
+    private void report(Child child, Set<String> missed) {
+        if (!missed.isEmpty()) {
+            history.violated(child.run() + " has missed " + missed.size() + " messages, such as "
+                    + missed.stream().limit(MOST_NAMED).toList() + ".");
+        }
+    }
+}

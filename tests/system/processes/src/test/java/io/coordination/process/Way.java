@@ -1,0 +1,7 @@
+package io.coordination.process;
+
+/** How copies are linked. */
+enum Way {
+    DIRECT,
+    STORE
+}
