@@ -29,7 +29,7 @@ import java.util.Objects;
 /**
  * Runs the benchmarks that are named, or all, and writes a page of results for each. System properties: {@code rounds}, how
  * often each subject is measured (3); {@code millis}, the length of one iteration (1000); {@code results}, the folder of the
- * pages. {@link Selection} and {@link ListenersSuite} name the environment variables.
+ * pages. {@link Selection}, {@link MessagesSuite} and {@link ListenersSuite} name the environment variables.
  */
 public final class Benchmarks {
 
@@ -48,7 +48,8 @@ public final class Benchmarks {
             System.exit(2);
         }
         // An incomplete page must not replace the published one
-        String folder = selection.isComplete() ? "benchmarks/results" : "benchmarks/target/results";
+        boolean isComplete = selection.isComplete() && MessagesSuite.isComplete(System.getenv());
+        String folder = isComplete ? "benchmarks/results" : "benchmarks/target/results";
         Path results = Path.of(System.getProperty("results", folder));
         for (String name : wanted) {
             Objects.requireNonNull(all.get(name)).run().writeTo(results.resolve(name + ".md"));
@@ -71,7 +72,7 @@ public final class Benchmarks {
         all.put("peers", () -> new PeersSuite(rounds, iteration).run());
         all.put("stores", () -> new StoresSuite(rounds, iteration, selection).run());
         all.put("permits", () -> new PermitsSuite(rounds, iteration).run());
-        all.put("messages", () -> new MessagesSuite(rounds, iteration).run());
+        all.put("messages", () -> new MessagesSuite(rounds, iteration, System.getenv()).run());
         all.put("listeners", () -> new ListenersSuite(rounds, iteration, System.getenv()).run());
         all.put("copies", () -> new CopiesSuite().run());
         all.put("browsers", () -> new BrowsersSuite(rounds).run());

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The product, with its defaults, over the same links as {@link BareLinks}. */
+/** The product, with its defaults, over links of listed members or of copies. */
 final class CausalOrder implements Group {
 
     static final String TOPIC = "load";

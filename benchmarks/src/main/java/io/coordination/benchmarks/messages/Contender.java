@@ -4,7 +4,9 @@ package io.coordination.benchmarks.messages;
 enum Contender {
     LIMIT("the links alone, no order between them (limit)"),
     CAUSAL("**causal order**"),
-    JGROUPS("JGroups over TCP, order by sender");
+    JGROUPS("JGroups over TCP, order by sender"),
+    COPIES("**causal order between encrypted copies**"),
+    JGROUPS_TLS("JGroups over TLS, order by sender");
 
     private final String label;
 

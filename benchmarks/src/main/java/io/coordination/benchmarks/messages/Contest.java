@@ -18,20 +18,49 @@ final class Contest implements Closeable {
     private static final int MEASURED = 3;
 
     private final int members;
-    private final Links links;
+    private final List<Links> links = new ArrayList<>();
     private final Map<Contender, Group> groups = new EnumMap<>(Contender.class);
     private final Map<Contender, Arrivals> arrivals = new EnumMap<>(Contender.class);
 
-    /** Starts them all. */
-    Contest(int members) throws Exception {
+    private Contest(int members) {
         this.members = members;
-        this.links = new Links(members);
-        groups.put(Contender.LIMIT, new BareLinks(links, arrivals(Contender.LIMIT)));
-        CausalOrder causal = new CausalOrder(links, arrivals(Contender.CAUSAL));
-        groups.put(Contender.CAUSAL, causal);
-        links.open();
+    }
+
+    /** Starts the contenders that do not encrypt. */
+    static Contest plain(int members) throws Exception {
+        Contest contest = new Contest(members);
+        Links listed = Links.listed(members);
+        contest.groups.put(Contender.LIMIT, new BareLinks(listed, contest.arrivals(Contender.LIMIT)));
+        contest.startCausalOrder(Contender.CAUSAL, listed);
+        contest.groups.put(Contender.JGROUPS, new JGroups(members, Map.of(), contest.arrivals(Contender.JGROUPS)));
+        return contest;
+    }
+
+    /** Starts the contenders that encrypt, and as their limit the links that do not. */
+    static Contest encrypted(int members) throws Exception {
+        Contest contest = new Contest(members);
+        Links listed = Links.listed(members);
+        contest.groups.put(Contender.LIMIT, new BareLinks(listed, contest.arrivals(Contender.LIMIT)));
+        contest.open(listed);
+        contest.startCausalOrder(Contender.COPIES, Links.ofCopies(members));
+        try (JGroupsTls tls = new JGroupsTls()) {
+            contest.groups.put(
+                    Contender.JGROUPS_TLS,
+                    new JGroups(members, tls.properties(), contest.arrivals(Contender.JGROUPS_TLS)));
+        }
+        return contest;
+    }
+
+    private void startCausalOrder(Contender contender, Links unopened) throws InterruptedException {
+        CausalOrder causal = new CausalOrder(unopened, arrivals(contender));
+        groups.put(contender, causal);
+        open(unopened);
         causal.start();
-        groups.put(Contender.JGROUPS, new JGroups(members, arrivals(Contender.JGROUPS)));
+    }
+
+    private void open(Links unopened) throws InterruptedException {
+        links.add(unopened);
+        unopened.open();
     }
 
     private Arrivals arrivals(Contender contender) {
@@ -81,6 +110,6 @@ final class Contest implements Closeable {
         for (Group group : groups.values()) {
             group.close();
         }
-        links.close();
+        links.forEach(Links::close);
     }
 }

@@ -23,7 +23,8 @@ final class JGroups implements Group {
 
     private final List<JChannel> members = new ArrayList<>();
 
-    JGroups(int howMany, Ear ear) throws Exception {
+    /** @param tcp further properties of the transport */
+    JGroups(int howMany, Map<String, String> tcp, Ear ear) throws Exception {
         List<Integer> ports = new ArrayList<>();
         for (int i = 0; i < howMany; i++) {
             ports.add(Loopback.freePort());
@@ -31,7 +32,7 @@ final class JGroups implements Group {
         String hosts =
                 ports.stream().map(port -> Loopback.host() + "[" + port + "]").collect(Collectors.joining(","));
         for (int member = 0; member < howMany; member++) {
-            JChannel channel = new JChannel(stack(ports.get(member), hosts));
+            JChannel channel = new JChannel(stack(ports.get(member), hosts, tcp));
             members.add(channel);
             channel.setDiscardOwnMessages(true);
             channel.setReceiver(new Member(member, ear));
@@ -43,7 +44,7 @@ final class JGroups implements Group {
     }
 
     /** Without a delay of TCP's own, as in {@code tcp-low-latency.xml}: a message would wait until the one before is acknowledged. */
-    private static ProtocolStackConfigurator stack(int port, String hosts) throws Exception {
+    private static ProtocolStackConfigurator stack(int port, String hosts, Map<String, String> tcp) throws Exception {
         Map<String, Map<String, String>> own = Map.of(
                 "TCP",
                 Map.of(
@@ -64,6 +65,9 @@ final class JGroups implements Group {
         ProtocolStackConfigurator stack = ConfiguratorFactory.getStackConfigurator("tcp.xml");
         for (ProtocolConfiguration protocol : stack.getProtocolStack()) {
             protocol.getProperties().putAll(own.getOrDefault(protocol.getProtocolName(), Map.of()));
+            if (protocol.getProtocolName().equals("TCP")) {
+                protocol.getProperties().putAll(tcp);
+            }
         }
         return stack;
     }

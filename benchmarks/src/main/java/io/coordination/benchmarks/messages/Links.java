@@ -6,8 +6,13 @@ import io.coordination.benchmarks.loopback.Patience;
 import io.coordination.channel.MemberState;
 import io.coordination.channel.PeerChannel;
 import io.coordination.channel.PeerChannelBuilder;
+import io.coordination.discovery.Discovery;
+import io.coordination.discovery.Mailbox;
+import io.coordination.discovery.Registry;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.SystemTimeSource;
+import io.coordination.runtime.Workers;
+import io.coordination.stomp.DirectLinks;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
@@ -15,17 +20,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
-/** A link of the product between each two members, as STOMP over WebSocket on the loopback, with a secret. */
+/** A link of the product between each two members, as STOMP over WebSocket on the loopback. */
 final class Links implements Closeable {
 
     /** One member. */
     record End(ProcessId self, SystemTimeSource time, SystemScheduler timer, PeerChannel channel) {}
 
     private final List<End> ends = new ArrayList<>();
+    private final List<Discovery> discoveries = new ArrayList<>();
 
-    /** Opens none yet. */
-    Links(int members) throws IOException {
+    private Links() {}
+
+    /** Members that are listed, and prove a secret. They do not encrypt. No link is open yet. */
+    static Links listed(int members) throws IOException {
+        Links links = new Links();
         Map<String, URI> addresses = new TreeMap<>();
         List<Integer> ports = new ArrayList<>();
         for (int i = 0; i < members; i++) {
@@ -41,8 +51,32 @@ final class Links implements Closeable {
                     .members(addresses)
                     .secret(Loopback.SECRET)
                     .build();
-            ends.add(new End(self, time, timer, channel));
+            links.ends.add(new End(self, time, timer, channel));
         }
+        return links;
+    }
+
+    /** Copies that find each other, and encrypt. No link is open yet. */
+    static Links ofCopies(int members) {
+        Links links = new Links();
+        Registry registry = new MemoryRegistry();
+        SystemTimeSource time = new SystemTimeSource();
+        for (int i = 0; i < members; i++) {
+            ProcessId self = new ProcessId(node(i), System.currentTimeMillis());
+            SystemScheduler timer = new SystemScheduler(time);
+            Discovery discovery = new Discovery(
+                    self,
+                    "benchmark",
+                    registry,
+                    new DroppingMailbox("%032x".formatted(i)),
+                    new DirectLinks(Loopback.transport(0), null),
+                    time,
+                    timer,
+                    Workers.onDemand("discovery"));
+            links.discoveries.add(discovery);
+            links.ends.add(new End(self, time, timer, discovery.channel()));
+        }
+        return links;
     }
 
     static String node(int member) {
@@ -56,16 +90,30 @@ final class Links implements Closeable {
 
     void open() throws InterruptedException {
         ends.forEach(end -> end.channel.start());
+        discoveries.forEach(discovery -> discovery.register().join());
         for (End end : ends) {
             Patience.until(
-                    () -> end.channel.members().stream().allMatch(other -> other.state() == MemberState.UP),
+                    () -> end.channel.members().stream()
+                                    .filter(other -> other.state() == MemberState.UP)
+                                    .count()
+                            == ends.size() - 1,
                     "all links are up");
         }
     }
 
     @Override
     public void close() {
+        discoveries.forEach(discovery -> discovery.leave().join());
         ends.forEach(end -> end.channel.close());
         ends.forEach(end -> end.timer.close());
+    }
+
+    /** Carries no packet, so that every link of copies is direct. */
+    private record DroppingMailbox(String address) implements Mailbox {
+        @Override
+        public void open(Consumer<String> receiver) {}
+
+        @Override
+        public void send(List<Packet> packets) {}
     }
 }

@@ -4,19 +4,22 @@ import io.coordination.benchmarks.loopback.Quiet;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Machine;
 import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.Selected;
 import io.coordination.benchmarks.report.Spread;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import org.jgroups.JChannel;
 
-/** Measures messages between instances, and what they say besides their payloads. */
+/** Measures messages between instances, and what they say besides their payloads. The environment variable {@code MESSAGES} selects {@linkplain Part parts}. */
 public final class MessagesSuite {
 
-    private static final List<Integer> MEMBERS = List.of(3, 8);
+    private static final int FEW = 3;
+    private static final int MANY = 8;
     private static final List<Integer> BYTES = List.of(100, 4 << 10);
     private static final List<Integer> MEMBERS_IN_MEMORY = List.of(3, 8, 32);
 
@@ -39,58 +42,103 @@ public final class MessagesSuite {
 
     private final int rounds;
     private final Duration iteration;
+    private final Set<Part> parts;
+    private final Page page = new Page("Messages between instances");
+    private final Goals goals = new Goals();
 
-    public MessagesSuite(int rounds, Duration iteration) {
+    public MessagesSuite(int rounds, Duration iteration, Map<String, String> environment) {
         this.rounds = rounds;
         this.iteration = iteration;
+        this.parts = parts(environment);
+    }
+
+    /** Whether all parts are selected. */
+    public static boolean isComplete(Map<String, String> environment) {
+        return parts(environment).size() == Part.values().length;
+    }
+
+    private static Set<Part> parts(Map<String, String> environment) {
+        return Selected.of(environment, "MESSAGES", Part.class);
     }
 
     public Page run() throws Exception {
         Quiet.please();
-        Page page = new Page("Messages between instances");
         page.list(notes());
-        Goals goals = new Goals();
-        int warmUp = FIRST_WARM_UP;
-        for (int members : MEMBERS) {
-            try (Contest contest = new Contest(members)) {
-                for (int bytes : BYTES) {
-                    contest.warmUp(bytes, warmUp, iteration);
-                    warmUp = WARM_UP;
-                    Map<Contender, List<Trial>> trials = contest.run(bytes, rounds, iteration);
-                    String setting = members + " members, " + Spread.number(bytes) + " bytes";
-                    page.table(setting, COLUMNS, rows(trials));
-                    goals.atLeast(
-                            "of the links' throughput, " + setting,
-                            0.7,
-                            ratio(trials, Contender.CAUSAL, Contender.LIMIT, Trial::perSecond));
-                    goals.atMost(
-                            "times the links' median, " + setting,
-                            1.25,
-                            ratio(trials, Contender.CAUSAL, Contender.LIMIT, Trial::median));
-                    if (members == MEMBERS.get(0)) {
-                        goals.atLeast(
-                                "of JGroups' throughput, " + setting,
-                                bytes == BYTES.get(0) ? 0.5 : 0.7,
-                                ratio(trials, Contender.CAUSAL, Contender.JGROUPS, Trial::perSecond));
-                        goals.atMost(
-                                "times JGroups' median, " + setting,
-                                1.2,
-                                ratio(trials, Contender.CAUSAL, Contender.JGROUPS, Trial::median));
-                        goals.atMost(
-                                "times JGroups' 99th percentile, " + setting,
-                                1.2,
-                                ratio(trials, Contender.CAUSAL, Contender.JGROUPS, Trial::worst));
-                    }
-                }
-                if (members == MEMBERS.get(0)) {
-                    load(page, contest);
-                }
-            }
+        if (parts.contains(Part.THREE)) {
+            plain(FEW, FIRST_WARM_UP);
         }
-        overhead(page, goals);
-        growth(page);
+        if (parts.contains(Part.EIGHT)) {
+            plain(MANY, parts.contains(Part.THREE) ? WARM_UP : FIRST_WARM_UP);
+        }
+        if (parts.contains(Part.MEMORY)) {
+            overhead();
+            growth();
+        }
+        if (parts.contains(Part.ENCRYPTED)) {
+            encrypted();
+        }
         goals.addTo(page);
         return page;
+    }
+
+    private void plain(int members, int firstWarmUp) throws Exception {
+        try (Contest contest = Contest.plain(members)) {
+            for (int bytes : BYTES) {
+                String setting = setting(members, bytes);
+                Map<Contender, List<Trial>> trials = measure(contest, bytes, firstWarmUp);
+                page.table(setting, COLUMNS, rows(trials, Contender.JGROUPS));
+                goals.atLeast(
+                        "of the links' throughput, " + setting,
+                        0.7,
+                        ratio(trials, Contender.CAUSAL, Contender.LIMIT, Trial::perSecond));
+                goals.atMost(
+                        "times the links' median, " + setting,
+                        1.25,
+                        ratio(trials, Contender.CAUSAL, Contender.LIMIT, Trial::median));
+                if (members == FEW) {
+                    goalsBesideJGroups(trials, Contender.CAUSAL, Contender.JGROUPS, bytes, setting);
+                }
+            }
+            if (members == FEW) {
+                load(contest);
+            }
+        }
+    }
+
+    private void encrypted() throws Exception {
+        try (Contest contest = Contest.encrypted(FEW)) {
+            for (int bytes : BYTES) {
+                String setting = setting(FEW, bytes) + ", encrypted";
+                Map<Contender, List<Trial>> trials = measure(contest, bytes, FIRST_WARM_UP);
+                page.table(setting, COLUMNS, rows(trials, Contender.JGROUPS_TLS));
+                goalsBesideJGroups(trials, Contender.COPIES, Contender.JGROUPS_TLS, bytes, setting);
+            }
+        }
+        page.list(
+                List.of(
+                        "Encrypted copies: `Discovery` with its defaults and direct links. The copies register in memory, as a store has no part in such messages."
+                                + " The limit does not encrypt.",
+                        "JGroups over TLS: its `tcp.xml` with TLS 1.3 sockets, `" + JGroupsTls.CIPHER_SUITE
+                                + "` and certificates at both ends. Its `SYM_ENCRYPT` cannot use the JDK's AES-GCM, so it would not authenticate messages."));
+    }
+
+    private static String setting(int members, int bytes) {
+        return members + " members, " + Spread.number(bytes) + " bytes";
+    }
+
+    private Map<Contender, List<Trial>> measure(Contest contest, int bytes, int firstWarmUp) throws Exception {
+        contest.warmUp(bytes, bytes == BYTES.get(0) ? firstWarmUp : WARM_UP, iteration);
+        return contest.run(bytes, rounds, iteration);
+    }
+
+    private void goalsBesideJGroups(
+            Map<Contender, List<Trial>> trials, Contender ours, Contender jgroups, int bytes, String setting) {
+        goals.atLeast(
+                "of JGroups' throughput, " + setting,
+                bytes == BYTES.get(0) ? 0.5 : 0.7,
+                ratio(trials, ours, jgroups, Trial::perSecond));
+        goals.atMost("times JGroups' median, " + setting, 1.2, ratio(trials, ours, jgroups, Trial::median));
+        goals.atMost("times JGroups' 99th percentile, " + setting, 1.2, ratio(trials, ours, jgroups, Trial::worst));
     }
 
     private static List<String> notes() {
@@ -110,21 +158,21 @@ public final class MessagesSuite {
                         + " round.");
     }
 
-    private static List<List<String>> rows(Map<Contender, List<Trial>> trials) {
+    private static List<List<String>> rows(Map<Contender, List<Trial>> trials, Contender jgroups) {
         List<List<String>> rows = new ArrayList<>();
         trials.forEach((contender, own) -> rows.add(List.of(
                 contender.label(),
                 Spread.of(values(own, Trial::perSecond)).inWords(),
                 ratio(trials, contender, Contender.LIMIT, Trial::perSecond).inWords(),
-                ratio(trials, contender, Contender.JGROUPS, Trial::perSecond).inWords(),
+                ratio(trials, contender, jgroups, Trial::perSecond).inWords(),
                 Spread.of(values(own, Trial::median)).inWords(),
                 Spread.number(Spread.of(values(own, Trial::worst)).median()),
                 ratio(trials, contender, Contender.LIMIT, Trial::median).inWords(),
-                ratio(trials, contender, Contender.JGROUPS, Trial::median).inWords())));
+                ratio(trials, contender, jgroups, Trial::median).inWords())));
         return rows;
     }
 
-    private static void overhead(Page page, Goals goals) throws InterruptedException {
+    private void overhead() throws InterruptedException {
         List<List<String>> rows = new ArrayList<>();
         List<Double> perMessage = new ArrayList<>();
         for (int members : MEMBERS_IN_MEMORY) {
@@ -148,7 +196,7 @@ public final class MessagesSuite {
                 Spread.of(List.of(perMessage.get(last) - perMessage.get(0))));
     }
 
-    private void load(Page page, Contest contest) throws Exception {
+    private void load(Contest contest) throws Exception {
         List<List<String>> rows = new ArrayList<>();
         for (int rate : List.of(Drip.PER_SECOND, 10 * Drip.PER_SECOND, 100 * Drip.PER_SECOND)) {
             List<String> row = new ArrayList<>(List.of(Spread.number(rate) + " a second"));
@@ -165,7 +213,7 @@ public final class MessagesSuite {
                 rows);
     }
 
-    private void growth(Page page) throws Exception {
+    private void growth() throws Exception {
         List<List<String>> rows = new ArrayList<>();
         for (int members : GROWING) {
             Growth growth = Growth.of(members, iteration);

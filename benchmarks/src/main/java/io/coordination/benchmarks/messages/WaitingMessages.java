@@ -24,7 +24,7 @@ public final class WaitingMessages {
     public static Cost measure(int count) throws Exception {
         CountDownLatch measured = new CountDownLatch(1);
         List<CrossInstanceSynchronizer> members = new ArrayList<>();
-        try (Links links = new Links(2)) {
+        try (Links links = Links.listed(2)) {
             MessageSettings room = MessageSettings.defaults()
                     .withWindow(2 * count)
                     .withUnhandledBytes(ROOM)

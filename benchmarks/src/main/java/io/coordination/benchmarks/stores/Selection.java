@@ -1,8 +1,7 @@
 package io.coordination.benchmarks.stores;
 
-import java.util.EnumSet;
+import io.coordination.benchmarks.report.Selected;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -18,7 +17,8 @@ public final class Selection {
     }
 
     public static Selection of(Map<String, String> environment) {
-        return new Selection(parse(environment, "PARTS", Part.class), parse(environment, "STORES", Store.class));
+        return new Selection(
+                Selected.of(environment, "PARTS", Part.class), Selected.of(environment, "STORES", Store.class));
     }
 
     public boolean isComplete() {
@@ -31,22 +31,5 @@ public final class Selection {
 
     Set<Store> stores() {
         return stores;
-    }
-
-    private static <E extends Enum<E>> Set<E> parse(Map<String, String> environment, String variable, Class<E> type) {
-        String names = environment.getOrDefault(variable, "");
-        Set<E> all = EnumSet.allOf(type);
-        if (names.isBlank()) {
-            return all;
-        }
-        Set<E> selected = EnumSet.noneOf(type);
-        for (String name : names.split(",")) {
-            selected.add(all.stream()
-                    .filter(value -> value.name().equalsIgnoreCase(name.strip()))
-                    .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException(variable + " must list some of "
-                            + all.toString().toLowerCase(Locale.ROOT) + ", but has \"" + name + "\".")));
-        }
-        return selected;
     }
 }

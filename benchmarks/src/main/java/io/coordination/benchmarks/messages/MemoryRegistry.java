@@ -1,0 +1,38 @@
+package io.coordination.benchmarks.messages;
+
+import io.coordination.ProcessId;
+import io.coordination.discovery.Registry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/** The registrations of copies in this JVM. A store has no part in messages over direct links. Safe for any thread. */
+final class MemoryRegistry implements Registry {
+
+    private final Map<String, Entry> entries = new ConcurrentHashMap<>();
+
+    @Override
+    public void put(String id, ProcessId process, String details, Duration lifetime) {
+        long now = micros();
+        long until = now + TimeUnit.MICROSECONDS.convert(lifetime);
+        entries.compute(
+                id, (same, before) -> new Entry(process, details, before == null ? now : before.since(), until));
+    }
+
+    @Override
+    public void remove(String id) {
+        entries.remove(id);
+    }
+
+    @Override
+    public List<Entry> list() {
+        long now = micros();
+        return entries.values().stream().filter(entry -> entry.until() > now).toList();
+    }
+
+    private static long micros() {
+        return TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
+    }
+}

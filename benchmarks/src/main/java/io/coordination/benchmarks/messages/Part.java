@@ -1,0 +1,10 @@
+package io.coordination.benchmarks.messages;
+
+/** The parts of the suite, in the order in which they run. */
+enum Part {
+    THREE,
+    EIGHT,
+    MEMORY,
+    /** Runs last, so that its classes do not change how the code of the other parts is compiled. */
+    ENCRYPTED
+}

@@ -1,0 +1,30 @@
+package io.coordination.benchmarks.report;
+
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/** Reads the environment variables that limit a benchmark. */
+public final class Selected {
+
+    private Selected() {}
+
+    /** The constants that a variable lists with commas; all if it is not set. */
+    public static <E extends Enum<E>> Set<E> of(Map<String, String> environment, String variable, Class<E> type) {
+        String names = environment.getOrDefault(variable, "");
+        Set<E> all = EnumSet.allOf(type);
+        if (names.isBlank()) {
+            return all;
+        }
+        Set<E> selected = EnumSet.noneOf(type);
+        for (String name : names.split(",")) {
+            selected.add(all.stream()
+                    .filter(value -> value.name().equalsIgnoreCase(name.strip()))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException(variable + " must list some of "
+                            + all.toString().toLowerCase(Locale.ROOT) + ", but has \"" + name + "\".")));
+        }
+        return selected;
+    }
+}
