@@ -37,6 +37,7 @@ public final class SharedWakeUps implements WakeUps {
     private final String self;
     private final Reach reach;
     private volatile Consumer<List<String>> carrier;
+    private volatile boolean isReceiving = true;
     private final List<Consumer<? super Resource>> listeners = new CopyOnWriteArrayList<>();
     private final List<Function<String, Optional<String>>> decryptions = new CopyOnWriteArrayList<>();
 
@@ -102,6 +103,16 @@ public final class SharedWakeUps implements WakeUps {
                         "A wake-up of " + from + " is malformed: " + malformed.getMessage());
             }
         });
+    }
+
+    /** If false, the carrier does not deliver to this process at present, so a holder here must assume that other processes wait. */
+    public boolean isReceiving() {
+        return isReceiving;
+    }
+
+    /** The carrier reports here whether it delivers to this process. It is expected to at first. */
+    public void setReceiving(boolean value) {
+        isReceiving = value;
     }
 
     /** Tells all processes that a resource may be free. */

@@ -253,7 +253,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     private LeaseProtocol protocol(JdbcTemplate jdbc) {
         if (protocol.get() == null) {
             LockRows rows = new LockRows(jdbc, table, encryption == null ? "" : LeaseRow.DECRYPTS);
-            protocol.compareAndSet(null, new LeaseProtocol(rows, wakeUps != null && wakeUps.reachesAll()));
+            protocol.compareAndSet(null, new LeaseProtocol(rows, wakeUps));
         }
         return Objects.requireNonNull(protocol.get());
     }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
@@ -34,6 +35,7 @@ final class LeaseProtocol {
     private final LockRows rows;
     private final WaiterRows waiters;
     private final boolean wakesAll;
+    private final BooleanSupplier hearsOfWaiters;
 
     /** The tickets of this store that may have a row in a queue. */
     private final Set<Waiter> queued = ConcurrentHashMap.newKeySet();
@@ -44,11 +46,12 @@ final class LeaseProtocol {
      */
     private final Map<Waiter, String> toldHolders = new ConcurrentHashMap<>();
 
-    /** @param wakesAll whether wake-ups reach every instance */
-    LeaseProtocol(LockRows rows, boolean wakesAll) {
+    /** @param wakeUps null if there are none */
+    LeaseProtocol(LockRows rows, @Nullable SharedWakeUps wakeUps) {
         this.rows = rows;
         this.waiters = new WaiterRows(rows);
-        this.wakesAll = wakesAll;
+        this.wakesAll = wakeUps != null && wakeUps.reachesAll();
+        this.hearsOfWaiters = () -> wakeUps != null && wakeUps.reachesAll() && wakeUps.isReceiving();
     }
 
     LockRows rows() {
@@ -200,7 +203,7 @@ final class LeaseProtocol {
     }
 
     AcquireAnswer.Granted grantedWithoutWaiters(LeaseRequest request, long tokenBase) {
-        return new AcquireAnswer.Granted(tokenBase, request.sentAt(), !wakesAll);
+        return new AcquireAnswer.Granted(tokenBase, request.sentAt(), !hearsOfWaiters.getAsBoolean());
     }
 
     private AcquireAnswer.Granted granted(LeaseRequest request, LeaseRow row) {
@@ -209,7 +212,7 @@ final class LeaseProtocol {
 
     /** Without wake-ups the holder does not hear of later waiters. */
     private boolean othersMayWait(LeaseRow row) {
-        return !wakesAll || row.hasWaiters();
+        return !hearsOfWaiters.getAsBoolean() || row.hasWaiters();
     }
 
     private AcquireAnswer.Busy busy(LeaseRow row) {
