@@ -19,11 +19,14 @@ public interface Mailbox {
     /** Sends these in their order, in few calls of the store. */
     void send(List<Packet> packets);
 
-    /** {@return whether the store sends no notifications, so that this has to be called again} Fetches the texts that have come. */
+    /** {@return whether texts may come without a notification, so that this has to be called again} Fetches the texts that have come. */
     default boolean poll() {
         return false;
     }
 
     /** A text of less than 8,000 characters of ASCII for an address. */
-    record Packet(String to, String text) {}
+    record Packet(String to, String text) {
+        /** The most characters of a text. */
+        public static final int MAXIMUM_LENGTH = 7_999;
+    }
 }

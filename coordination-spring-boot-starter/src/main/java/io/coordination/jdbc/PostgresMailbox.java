@@ -3,12 +3,17 @@ package io.coordination.jdbc;
 import io.coordination.discovery.Mailbox;
 import io.coordination.runtime.SecureNonces;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** Carries packets as notifications of PostgreSQL. They come on the connection that listens for wake-ups. */
 final class PostgresMailbox implements Mailbox {
     private final String address = new SecureNonces().hex();
-    private final OwnConnections database;
+    final OwnConnections database;
+
+    /** Set by each send. An answer is then expected, so a silent connection is suspect. */
+    final AtomicBoolean hasSent = new AtomicBoolean();
+
     volatile Consumer<String> receiver = text -> {};
 
     PostgresMailbox(OwnConnections database) {
@@ -31,6 +36,7 @@ final class PostgresMailbox implements Mailbox {
 
     @Override
     public void send(List<Packet> packets) {
+        hasSent.set(true);
         String[] channels = packets.stream().map(packet -> channel(packet.to())).toArray(String[]::new);
         String[] texts = packets.stream().map(Packet::text).toArray(String[]::new);
         Object unused = database.run(jdbc -> jdbc.queryForList(

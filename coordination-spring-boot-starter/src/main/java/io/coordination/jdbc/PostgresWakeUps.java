@@ -1,6 +1,7 @@
 package io.coordination.jdbc;
 
 import io.coordination.ProcessId;
+import io.coordination.channel.Channel;
 import io.coordination.discovery.Mailbox;
 import io.coordination.lock.SharedWakeUps;
 import java.sql.Connection;
@@ -33,7 +34,10 @@ public final class PostgresWakeUps implements AutoCloseable {
     private final OwnConnections database;
     private final SharedWakeUps wakeUps;
     private final PostgresMailbox mailbox;
+    private final NotificationStatus status;
+    private final NotificationProbe probe;
     private final Thread listener;
+    private volatile @Nullable FallbackWakeUps overLinks;
     private volatile @Nullable Connection heard;
     private volatile boolean isClosed;
 
@@ -54,6 +58,8 @@ public final class PostgresWakeUps implements AutoCloseable {
         this.database = new OwnConnections(dataSource, patience);
         this.wakeUps = SharedWakeUps.exposed(self, this::send);
         this.mailbox = new PostgresMailbox(database);
+        this.status = new NotificationStatus(wakeUps::setReceiving);
+        this.probe = new NotificationProbe(database, mailbox.address(), this::dispatch);
         this.listener = new Thread(this::listen, "coordination-wake-ups");
         listener.setDaemon(true);
         listener.start();
@@ -67,6 +73,22 @@ public final class PostgresWakeUps implements AutoCloseable {
     /** {@return a mailbox whose packets come on the same connection} */
     public Mailbox mailbox() {
         return mailbox;
+    }
+
+    /**
+     * {@return the same mailbox, which uses a table where notifications do not arrive}
+     *
+     * @param createTable runs before this process first needs the table
+     */
+    public Mailbox mailbox(MailboxTable table, Runnable createTable) {
+        return new FallbackMailbox(mailbox, status, table, createTable);
+    }
+
+    /** Also sends and receives wake-ups over these links while notifications do not arrive. Call it before they open. */
+    public void fallBackTo(Channel links) {
+        FallbackWakeUps fallback = new FallbackWakeUps(links, status);
+        fallback.deliverTo(wakeUps);
+        overLinks = fallback;
     }
 
     @Override
@@ -85,6 +107,10 @@ public final class PostgresWakeUps implements AutoCloseable {
     }
 
     private void send(List<String> texts) {
+        FallbackWakeUps fallback = overLinks;
+        if (fallback != null) {
+            fallback.send(texts);
+        }
         try {
             Object unused = database.run(jdbc -> jdbc.queryForList(
                     "select count(pg_notify(?, wake_up)) from unnest(cast(? as text[])) as wake_up",
@@ -103,12 +129,18 @@ public final class PostgresWakeUps implements AutoCloseable {
                     Statement statement = connection.createStatement()) {
                 heard = connection;
                 if (!connection.isWrapperFor(PGConnection.class)) {
+                    status.missing("the connections are not those of PostgreSQL's driver");
                     return;
                 }
                 NetworkTimeout.set(connection, LOOK_AFTER_MILLIS);
                 connection.setAutoCommit(true);
-                statement.execute("listen " + PostgresMailbox.channel(mailbox.address()));
-                statement.execute("listen " + CHANNEL);
+                if (probe.passes(connection)) {
+                    statement.execute("listen " + PostgresMailbox.channel(mailbox.address()));
+                    statement.execute("listen " + CHANNEL);
+                    status.confirm();
+                } else {
+                    status.missing("a test notification was lost, as behind PgBouncer in transaction mode");
+                }
                 isSaid = false;
                 receive(connection);
                 statement.execute("unlisten *");
@@ -119,6 +151,7 @@ public final class PostgresWakeUps implements AutoCloseable {
                             e.toString());
                     isSaid = true;
                 }
+                status.failed(e);
                 LockSupport.parkNanos(PAUSE);
             } finally {
                 heard = null;
@@ -126,6 +159,7 @@ public final class PostgresWakeUps implements AutoCloseable {
         }
     }
 
+    /** Returns when a new connection should be tested. */
     private void receive(Connection connection) throws SQLException {
         PGConnection postgres = connection.unwrap(PGConnection.class);
         while (!isClosed) {
@@ -134,19 +168,29 @@ public final class PostgresWakeUps implements AutoCloseable {
                 if (!connection.isValid(LOOK_AFTER_MILLIS / 1_000)) {
                     throw new SQLException("The connection was cut.");
                 }
+                if (mailbox.hasSent.getAndSet(false) && probe.hasChanged(connection)) {
+                    return;
+                }
                 continue;
             }
             for (PGNotification notification : notifications) {
-                try {
-                    if (notification.getName().equals(CHANNEL)) {
-                        wakeUps.received(notification.getParameter());
-                    } else {
-                        mailbox.receiver.accept(notification.getParameter());
-                    }
-                } catch (RuntimeException e) {
-                    log.debug("A notification is no wake-up, and is dropped", e);
+                if (probe.isLate(notification)) {
+                    return;
                 }
+                dispatch(notification);
             }
+        }
+    }
+
+    private void dispatch(PGNotification notification) {
+        try {
+            if (notification.getName().equals(CHANNEL)) {
+                wakeUps.received(notification.getParameter());
+            } else if (notification.getName().equals(PostgresMailbox.channel(mailbox.address()))) {
+                mailbox.receiver.accept(notification.getParameter());
+            }
+        } catch (RuntimeException e) {
+            log.debug("A notification is no wake-up, and is dropped", e);
         }
     }
 }

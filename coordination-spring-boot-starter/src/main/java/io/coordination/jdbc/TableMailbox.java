@@ -22,21 +22,33 @@ public final class TableMailbox implements Mailbox {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
     private static final int AT_A_TIME = 256;
 
+    /** A poll ends after so many full reads, and the next one goes on with the following senders. */
+    private static final int READS_OF_A_POLL = 16;
+
     /** Older packets are for processes that have ended. */
     private static final Duration KEPT = Duration.ofMinutes(1);
 
-    private final String address = new SecureNonces().hex();
+    private final String address;
     private final OwnConnections database;
     private final String table;
+    private final String whyNeeded;
     private volatile Consumer<String> receiver = text -> {};
     private volatile boolean hasWarned;
     private long sent;
     private long sweepAt = System.nanoTime();
+    private String afterSender = "";
 
     /** The table is used only between processes that have no direct link. */
     public TableMailbox(DataSource dataSource, MailboxTable table, Duration patience) {
-        this.database = new OwnConnections(dataSource, patience);
+        this(new OwnConnections(dataSource, patience), table, new SecureNonces().hex(), "");
+    }
+
+    /** @param whyNeeded begins the warning of a missing table */
+    TableMailbox(OwnConnections database, MailboxTable table, String address, String whyNeeded) {
+        this.database = database;
         this.table = table.name();
+        this.address = address;
+        this.whyNeeded = whyNeeded;
     }
 
     @Override
@@ -75,13 +87,23 @@ public final class TableMailbox implements Mailbox {
 
     @Override
     public boolean poll() {
+        int reads = 0;
+        do {
+            read();
+        } while (!afterSender.isEmpty() && ++reads < READS_OF_A_POLL);
+        return true;
+    }
+
+    /** After a full read, the following senders come first, so that one sender cannot hold up the others. */
+    private void read() {
         record Row(String sender, long number, String text) {}
-        // The window of each link bounds the rows
         List<Row> rows = run(jdbc -> jdbc.query(
-                "select sender, packet_number, packet from " + table
-                        + " where receiver = ? order by sender, packet_number",
-                (row, index) -> new Row(row.getString(1), row.getLong(2), row.getString(3)),
-                address));
+                "select sender, packet_number, left(packet, " + Packet.MAXIMUM_LENGTH + ") from " + table
+                        + " where receiver = ? and sender > ? order by sender, packet_number limit " + AT_A_TIME,
+                (row, index) -> new Row(row.getString(1), row.getLong(2), String.valueOf(row.getString(3))),
+                address,
+                afterSender));
+        afterSender = rows.size() < AT_A_TIME ? "" : rows.get(AT_A_TIME - 1).sender;
         Map<String, Long> last = new HashMap<>();
         for (Row row : rows) {
             last.put(row.sender, row.number);
@@ -92,7 +114,11 @@ public final class TableMailbox implements Mailbox {
                 address,
                 sender,
                 number)));
-        return true;
+    }
+
+    /** Drops the packets that wait for this process. */
+    void clear() {
+        int unused = run(jdbc -> jdbc.update("delete from " + table + " where receiver = ?", address));
     }
 
     private <T> T run(Function<JdbcTemplate, T> statement) {
@@ -102,7 +128,7 @@ public final class TableMailbox implements Mailbox {
             RuntimeException explained = SqlErrors.explained(failure, "", table, MailboxTable.SCRIPT);
             if (explained != failure && !hasWarned) {
                 hasWarned = true;
-                log.warn("Messages reach only instances with a direct link. {}", explained.getMessage());
+                log.warn("{}Messages reach only instances with a direct link. {}", whyNeeded, explained.getMessage());
             }
             throw explained;
         }

@@ -60,9 +60,16 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
         subscription = new RedisSubscription(
                         redis,
                         prefix + address,
-                        text -> receiver.accept(text),
+                        this::receive,
                         failure -> log.info("Redis carries no messages at the moment; direct links do: {}", failure))
                 .begin("coordination-mailbox");
+    }
+
+    /** Redis carries texts of any length. */
+    private void receive(String text) {
+        if (text.length() <= Packet.MAXIMUM_LENGTH) {
+            receiver.accept(text);
+        }
     }
 
     @Override

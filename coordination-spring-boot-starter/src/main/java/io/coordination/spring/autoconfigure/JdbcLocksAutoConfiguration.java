@@ -3,6 +3,7 @@ package io.coordination.spring.autoconfigure;
 import io.coordination.channel.Channel;
 import io.coordination.discovery.Discovery;
 import io.coordination.discovery.Mailbox;
+import io.coordination.jdbc.FallbackMailbox;
 import io.coordination.jdbc.JdbcLeaseStore;
 import io.coordination.jdbc.JdbcRegistry;
 import io.coordination.jdbc.LockTable;
@@ -141,12 +142,16 @@ public final class JdbcLocksAutoConfiguration {
     @ConditionalOnMissingBean(Channel.class)
     @ConditionalOnProperty(name = "coordination.peers.enabled", matchIfMissing = true)
     Mailbox coordinationMailbox(DataSources databases, LockConnections connections, JdbcWakeUps wakeUps) {
+        MailboxTable table = new MailboxTable(databases.jdbc.mailboxTable());
         PostgresWakeUps postgres = wakeUps.postgres();
         if (postgres != null) {
-            return postgres.mailbox();
+            return postgres.mailbox(table, databases::createMailbox);
+        }
+        if (wakeUps.mayBePostgres()) {
+            return FallbackMailbox.withoutListening(
+                    connections.statements(), table, DataSources.PATIENCE, databases::createMailbox);
         }
         databases.createMailbox();
-        return new TableMailbox(
-                connections.statements(), new MailboxTable(databases.jdbc.mailboxTable()), DataSources.PATIENCE);
+        return new TableMailbox(connections.statements(), table, DataSources.PATIENCE);
     }
 }

@@ -15,27 +15,31 @@ import org.springframework.util.ClassUtils;
  * the links of discovered copies.
  *
  * @param postgres null if it is not used
+ * @param mayBePostgres whether the database is PostgreSQL, or did not answer at the start
  */
-record JdbcWakeUps(SharedWakeUps shared, @Nullable PostgresWakeUps postgres) implements WakeUps, AutoCloseable {
+record JdbcWakeUps(SharedWakeUps shared, @Nullable PostgresWakeUps postgres, boolean mayBePostgres)
+        implements WakeUps, AutoCloseable {
 
     static JdbcWakeUps of(
             @Nullable Channel channel, DataSources dataSources, LockConnections connections, ProcessId self) {
         // Asked in any case: it refuses a DataSource that gives no connection at the start
         boolean mayBePostgres = dataSources.mayBePostgres();
         if (channel != null) {
-            return new JdbcWakeUps(SharedWakeUps.over(channel, self), null);
+            return new JdbcWakeUps(SharedWakeUps.over(channel, self), null, mayBePostgres);
         }
         if (mayBePostgres && ClassUtils.isPresent("org.postgresql.PGConnection", JdbcWakeUps.class.getClassLoader())) {
             PostgresWakeUps postgres =
                     new PostgresWakeUps(connections.statements(), connections.dedicated(), self, DataSources.PATIENCE);
-            return new JdbcWakeUps(postgres.wakeUps(), postgres);
+            return new JdbcWakeUps(postgres.wakeUps(), postgres, true);
         }
-        return new JdbcWakeUps(SharedWakeUps.partial(self), null);
+        return new JdbcWakeUps(SharedWakeUps.partial(self), null, mayBePostgres);
     }
 
     void discovered(Channel links) {
         if (postgres == null) {
             shared.useLinks(links);
+        } else {
+            postgres.fallBackTo(links);
         }
     }
 

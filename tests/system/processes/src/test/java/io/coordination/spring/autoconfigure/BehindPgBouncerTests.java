@@ -1,11 +1,22 @@
 package io.coordination.spring.autoconfigure;
 
+import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.channel.Channel;
 import io.coordination.jdbc.PgBouncer;
+import io.coordination.lock.Resource;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
 
 /** PgBouncer in transaction mode loses the notifications of PostgreSQL. */
 class BehindPgBouncerTests {
@@ -18,6 +29,37 @@ class BehindPgBouncerTests {
                     "coordination.store=jdbc",
                     "coordination.jdbc.initialize-schema=always",
                     "spring.datasource.url=" + bouncer.url()));
+        }
+    }
+
+    @Test
+    void copiesWithoutAPortLinkAndWakeEachOther(@TempDir Path folder) throws IOException {
+        try (EmbeddedPostgres postgres = EmbeddedPostgres.start();
+                PgBouncer bouncer = new PgBouncer(postgres.getPort(), folder.resolve("pgbouncer.ini"))) {
+            ApplicationContextRunner direct = LostWakeUpsTests.CONTEXT
+                    .withConfiguration(AutoConfigurations.of(CoordinationDiscoveryAutoConfiguration.class))
+                    .withPropertyValues(
+                            "coordination.store=jdbc",
+                            "coordination.jdbc.initialize-schema=always",
+                            "coordination.peers.direct=false",
+                            "spring.datasource.url=" + postgres.getJdbcUrl("postgres", "postgres"));
+            ApplicationContextRunner pooled =
+                    direct.withPropertyValues("spring.datasource.url=" + bouncer.url() + "&prepareThreshold=0");
+            direct.run(first -> pooled.run(second -> pooled.run(third -> {
+                for (ApplicationContext copy : List.of(first, second, third)) {
+                    eventually(() -> assertThat(copy.getBean(Channel.class).members())
+                            .filteredOn(member -> member.linked() != null)
+                            .hasSize(2));
+                }
+                Resource seat = Resource.named("seat");
+                List<Resource> woken = new CopyOnWriteArrayList<>();
+                Stream.of(first, third)
+                        .forEach(copy -> copy.getBean(JdbcWakeUps.class).subscribe(woken::add));
+
+                second.getBean(JdbcWakeUps.class).shared().free(seat);
+
+                eventually(() -> assertThat(woken).containsExactly(seat, seat));
+            })));
         }
     }
 }

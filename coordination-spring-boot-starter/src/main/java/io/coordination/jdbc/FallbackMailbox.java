@@ -1,0 +1,183 @@
+package io.coordination.jdbc;
+
+import io.coordination.discovery.Mailbox;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+
+/**
+ * Carries packets as notifications of PostgreSQL, and also in the table if notifications do not reach the sender or the receiver. Internal.
+ *
+ * <p>A process receives from only one of the two at a time, so its packets keep their order. A pooler lets it send notifications even if it
+ * gets none. It then announces with each batch that it reads the table, so that the others answer there.
+ */
+public final class FallbackMailbox implements Mailbox {
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
+
+    /** With the address of the sender. It is no packet, so release 0.2 drops it. */
+    private static final String READS_TABLE = "reads-table ";
+
+    private static final Pattern ANNOUNCEMENT = Pattern.compile(READS_TABLE + "[0-9a-f]{32}");
+
+    /** As long as a silent link lasts. */
+    private static final long ANNOUNCEMENT_LIFETIME = TimeUnit.SECONDS.toNanos(10);
+
+    private static final int MAXIMUM_READERS = 512;
+
+    private final PostgresMailbox notifications;
+    private final NotificationStatus status;
+    private final TableMailbox table;
+
+    /** When each process last announced that it reads the table. */
+    private final Map<String, Long> readers = new ConcurrentHashMap<>();
+
+    private final ReentrantLock creating = new ReentrantLock();
+
+    // Under the lock; null after it has run
+    private @Nullable Runnable createTable;
+
+    // In send
+    private boolean canNotify = true;
+
+    // In poll
+    private boolean mayHaveOldRows;
+
+    FallbackMailbox(
+            PostgresMailbox notifications, NotificationStatus status, MailboxTable table, Runnable createTable) {
+        this.notifications = notifications;
+        this.status = status;
+        this.createTable = createTable;
+        this.table = new TableMailbox(
+                notifications.database,
+                table,
+                notifications.address(),
+                "Notifications of PostgreSQL do not reach every copy, as behind PgBouncer in transaction mode. ");
+    }
+
+    /**
+     * {@return a mailbox for a process that cannot listen, as it lacks the API of PostgreSQL's driver}
+     *
+     * @param createTable runs before the table is first needed
+     */
+    public static Mailbox withoutListening(
+            DataSource dataSource, MailboxTable table, Duration patience, Runnable createTable) {
+        NotificationStatus status = new NotificationStatus(arrive -> {});
+        status.missing("org.postgresql.PGConnection is not on the class path");
+        return new FallbackMailbox(
+                new PostgresMailbox(new OwnConnections(dataSource, patience)), status, table, createTable);
+    }
+
+    @Override
+    public String address() {
+        return notifications.address();
+    }
+
+    @Override
+    public void open(Consumer<String> receiver) {
+        notifications.open(text -> {
+            if (ANNOUNCEMENT.matcher(text).matches()) {
+                addReader(text.substring(READS_TABLE.length()));
+            } else if (status.arrive()) {
+                receiver.accept(text);
+            }
+        });
+        table.open(text -> {
+            if (!status.arrive()) {
+                receiver.accept(text);
+            }
+        });
+    }
+
+    private void addReader(String address) {
+        if (readers.size() < MAXIMUM_READERS || readers.containsKey(address)) {
+            readers.put(address, System.nanoTime());
+        }
+    }
+
+    @Override
+    public void send(List<Packet> packets) {
+        // An answer that comes before this process listens would be lost
+        status.awaitFirstTest();
+        long now = System.nanoTime();
+        readers.values().removeIf(announced -> now - announced > ANNOUNCEMENT_LIFETIME);
+        if (status.arrive()) {
+            notifications.send(packets);
+            storeForReaders(packets.stream()
+                    .filter(packet -> readers.containsKey(packet.to()))
+                    .toList());
+        } else {
+            createTableOnce();
+            notifyWithAnnouncements(packets);
+            table.send(packets);
+        }
+    }
+
+    /** A failure concerns only these receivers, whose pipes notice the loss. */
+    private void storeForReaders(List<Packet> packets) {
+        if (packets.isEmpty()) {
+            return;
+        }
+        try {
+            table.send(packets);
+            // The readers also store their packets for this process, which has got them as notifications
+            table.clear();
+        } catch (DataAccessException | IllegalStateException failure) {
+            log.debug("Packets for copies that read the mailbox table are lost", failure);
+        }
+    }
+
+    private void notifyWithAnnouncements(List<Packet> packets) {
+        if (!canNotify) {
+            return;
+        }
+        Stream<Packet> announcements =
+                packets.stream().map(Packet::to).distinct().map(to -> new Packet(to, READS_TABLE + address()));
+        try {
+            notifications.send(Stream.concat(announcements, packets.stream()).toList());
+        } catch (DataAccessException failure) {
+            // A database that did not answer at the start may turn out not to be PostgreSQL
+            canNotify = !SqlErrors.isTableUnusable(failure);
+            log.debug("Packets reach only copies that read the mailbox table", failure);
+        }
+    }
+
+    /** Always true, as notifications may stop. While they arrive, it runs no statement. */
+    @Override
+    public boolean poll() {
+        status.awaitFirstTest();
+        if (status.arrive()) {
+            mayHaveOldRows = true;
+            return true;
+        }
+        createTableOnce();
+        if (mayHaveOldRows) {
+            table.clear();
+            mayHaveOldRows = false;
+        }
+        return table.poll();
+    }
+
+    private void createTableOnce() {
+        creating.lock();
+        try {
+            Runnable create = createTable;
+            createTable = null;
+            if (create != null) {
+                create.run();
+            }
+        } finally {
+            creating.unlock();
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.coordination.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.postgresql.PGConnection;
+import org.postgresql.PGNotification;
+import org.springframework.dao.DataAccessException;
+
+/**
+ * Tests whether notifications reach a connection. Another connection sends them while this one is idle: a pooler of transactions passes
+ * them on only during a statement, so it cannot pass by luck.
+ *
+ * <p>The test has its own channel. Behind such a pooler, a LISTEN stays on a server connection that other clients get, and their drivers
+ * would collect all notifications of a busy channel.
+ */
+final class NotificationProbe {
+    /** Each must arrive, as a pooler may lose only some. */
+    private static final int ROUNDS = 3;
+
+    private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(2);
+
+    /** PgBouncer logs each notification that it drops. */
+    private static final long PAUSE_AFTER_FAILURE = TimeUnit.MINUTES.toNanos(1);
+
+    private final OwnConnections database;
+    private final String channel;
+    private final Consumer<PGNotification> others;
+    private long sent;
+    private boolean hasPassed;
+    private long testedAt;
+
+    /** @param others takes the notifications of other channels that come during a test */
+    NotificationProbe(OwnConnections database, String address, Consumer<PGNotification> others) {
+        this.database = database;
+        this.channel = "coordination_probe_" + address;
+        this.others = others;
+    }
+
+    /** Tests a new connection. */
+    boolean passes(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("listen " + channel);
+        }
+        return test(connection);
+    }
+
+    /** Tests the same connection again, and returns whether the result differs. */
+    boolean hasChanged(Connection connection) throws SQLException {
+        boolean before = hasPassed;
+        return (before || System.nanoTime() - testedAt >= PAUSE_AFTER_FAILURE) && test(connection) != before;
+    }
+
+    /** Whether this notification shows that the last test failed only because the database was slow. */
+    boolean isLate(PGNotification notification) {
+        return !hasPassed && isLatest(notification);
+    }
+
+    private boolean test(Connection connection) throws SQLException {
+        PGConnection postgres = connection.unwrap(PGConnection.class);
+        hasPassed = true;
+        for (int round = 0; round < ROUNDS && hasPassed; round++) {
+            send();
+            hasPassed = arrives(postgres);
+        }
+        testedAt = System.nanoTime();
+        return hasPassed;
+    }
+
+    private void send() throws SQLException {
+        String text = Long.toString(++sent);
+        try {
+            Object unused = database.run(jdbc -> jdbc.queryForList("select pg_notify(?, ?)", channel, text));
+        } catch (DataAccessException failure) {
+            throw failure.getCause() instanceof SQLException cause ? cause : new SQLException(failure);
+        }
+    }
+
+    private boolean arrives(PGConnection postgres) throws SQLException {
+        long deadline = System.nanoTime() + TIMEOUT;
+        boolean hasArrived = false;
+        do {
+            // Zero would wait without end
+            long millis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));
+            PGNotification[] notifications = postgres.getNotifications((int) millis);
+            for (PGNotification notification : notifications == null ? new PGNotification[0] : notifications) {
+                if (isLatest(notification)) {
+                    hasArrived = true;
+                } else {
+                    others.accept(notification);
+                }
+            }
+        } while (!hasArrived && deadline - System.nanoTime() > 0);
+        return hasArrived;
+    }
+
+    private boolean isLatest(PGNotification notification) {
+        return notification.getName().equals(channel)
+                && notification.getParameter().equals(Long.toString(sent));
+    }
+}

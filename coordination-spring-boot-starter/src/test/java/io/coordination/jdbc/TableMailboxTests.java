@@ -1,0 +1,48 @@
+package io.coordination.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.discovery.Mailbox.Packet;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class TableMailboxTests {
+
+    @ParameterizedTest
+    @EnumSource
+    void aBacklogIsReadInPartsAndHoldsUpNoOtherSender(RealDatabase kind) {
+        DataSource database = kind.dataSource();
+        RealDatabase.run(database, MailboxTable.SCRIPT, sql -> sql);
+        TableMailbox receiver = mailbox(database, "a");
+        List<String> received = new ArrayList<>();
+        receiver.open(received::add);
+        List<String> backlog =
+                IntStream.range(0, 600).mapToObj(i -> "busy " + i).toList();
+        mailbox(database, "b")
+                .send(backlog.stream()
+                        .map(text -> new Packet(receiver.address(), text))
+                        .toList());
+        mailbox(database, "c").send(List.of(new Packet(receiver.address(), "quiet")));
+
+        receiver.poll();
+        assertThat(received).hasSize(257).endsWith("quiet");
+
+        received.remove("quiet");
+        receiver.poll();
+        receiver.poll();
+        assertThat(received).isEqualTo(backlog);
+    }
+
+    private static TableMailbox mailbox(DataSource database, String digit) {
+        return new TableMailbox(
+                new OwnConnections(database, Duration.ofSeconds(30)),
+                new MailboxTable(MailboxTable.DEFAULT_NAME),
+                digit.repeat(32),
+                "");
+    }
+}
