@@ -22,7 +22,7 @@ public interface Registry {
     /** Removes an entry, if it is there. */
     void remove(String id);
 
-    /** {@return the entries that have not expired} */
+    /** {@return the entries that have not expired} Unreadable ones are skipped, and their number is bounded. */
     List<Entry> list();
 
     /**

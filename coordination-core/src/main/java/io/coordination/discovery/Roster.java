@@ -2,6 +2,7 @@ package io.coordination.discovery;
 
 import io.coordination.ProcessId;
 import io.coordination.discovery.Registry.Entry;
+import io.coordination.runtime.LogText;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -51,8 +52,9 @@ final class Roster {
                             + " instances are linked already, which is the limit. Divide them with coordination.peers.cluster.";
                 }
             } else if (isEarlier && hasRenewed(entry)) {
-                obstacle = entry.process()
-                        + " runs with the same node id. Give each instance its own coordination.node-id, or leave the property out.";
+                obstacle = LogText.of(entry.process().toString())
+                        + " runs with the same node id. Give each instance its own coordination.node-id, or leave the property out and"
+                        + " restart this one.";
             }
         }
     }
@@ -74,7 +76,7 @@ final class Roster {
 
     /** Between two renewals. */
     Duration interval() {
-        Duration ofAll = INTERVAL_FOR_EACH.multipliedBy(others.size() + 1L);
+        Duration ofAll = INTERVAL_FOR_EACH.multipliedBy(Math.min(others.size(), MOST) + 1L);
         return ofAll.compareTo(SHORTEST_INTERVAL) > 0 ? ofAll : SHORTEST_INTERVAL;
     }
 }

@@ -1,21 +1,28 @@
 package io.coordination.jdbc;
 
 import io.coordination.ProcessId;
+import io.coordination.discovery.NodeIdReservations;
+import io.coordination.discovery.NodeIdReservations.Reservation;
+import io.coordination.discovery.RegistrationReader;
+import io.coordination.discovery.RegistrationReader.Stored;
 import io.coordination.discovery.Registry;
 import io.coordination.discovery.Registry.Entry;
 import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;
+import org.springframework.dao.support.DataAccessUtils;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Registers processes in the table of locks, so that applications need no migration. Their rows have no owner, and ids that no lock has.
- * Rows of killed processes are removed with those of old locks.
+ * So have the rows of reserved node ids. Rows of killed processes are removed with those of old locks.
  */
-public final class JdbcRegistry implements Registry {
+public final class JdbcRegistry implements Registry, NodeIdReservations {
     private static final int SCOPE_DIGITS = 24;
 
     private final OwnConnections database;
     private final String table;
+    private final RegistrationReader reader;
 
     /** The ids of this cluster begin with this and a 5, which is between 0 and 9 in every collation. */
     private final String scope;
@@ -24,6 +31,7 @@ public final class JdbcRegistry implements Registry {
     public JdbcRegistry(DataSource dataSource, LockTable table, String cluster, Duration patience) {
         this.database = new OwnConnections(dataSource, patience);
         this.table = table.name();
+        this.reader = new RegistrationReader("the table " + table.name());
         this.scope =
                 "i" + TableFormat.digest(List.of(table.application(), cluster)).substring(0, SCOPE_DIGITS);
     }
@@ -40,16 +48,21 @@ public final class JdbcRegistry implements Registry {
                     row(id));
             return renewed > 0
                     ? renewed
-                    : jdbc.update(
-                            "insert into " + table
-                                    + " (id, lock_name, lock_key, owner, ticket, thread, token_base, lease_until, next_owner, next_ticket, others_wait)"
-                                    + " values (?, 'coordination-instance', ?, '', 0, '', " + now + ", " + now
-                                    + " + ?, ?, 0, 0)",
-                            row(id),
-                            details,
-                            micros,
-                            process.toString());
+                    : insert(jdbc, row(id), "coordination-instance", details, process.toString(), micros);
         });
+    }
+
+    private int insert(JdbcTemplate jdbc, String id, String kind, String text, String writer, long micros) {
+        String now = Dialect.of(jdbc).now();
+        return jdbc.update(
+                "insert into " + table
+                        + " (id, lock_name, lock_key, owner, ticket, thread, token_base, lease_until, next_owner, next_ticket, others_wait)"
+                        + " values (?, ?, ?, '', 0, '', " + now + ", " + now + " + ?, ?, 0, 0)",
+                id,
+                kind,
+                text,
+                micros,
+                writer);
     }
 
     @Override
@@ -59,14 +72,58 @@ public final class JdbcRegistry implements Registry {
 
     @Override
     public List<Entry> list() {
-        return database.run(jdbc -> jdbc.query(
-                "select next_owner, lock_key, token_base, lease_until from " + table
+        // A migration may have made the columns wider
+        int cut = RegistrationReader.MAXIMUM_LENGTH + 1;
+        return reader.read(database.run(jdbc -> jdbc.query(
+                "select left(id, 64), left(next_owner, " + cut + "), left(lock_key, " + cut
+                        + "), token_base, lease_until from " + table
                         + " where id between ? and ? and lease_until > "
-                        + Dialect.of(jdbc).now(),
-                (row, number) ->
-                        new Entry(ProcessId.parse(row.getString(1)), row.getString(2), row.getLong(3), row.getLong(4)),
+                        + Dialect.of(jdbc).now()
+                        + " order by lease_until limit " + RegistrationReader.MAXIMUM_COUNT,
+                (row, number) -> new Stored(
+                        row.getString(1), row.getString(2), row.getString(3), row.getString(4), row.getString(5)),
                 scope + 0,
-                scope + 9));
+                scope + 9)));
+    }
+
+    @Override
+    public Reservation reserve(String nodeId, String claimant, Duration lifetime) {
+        String id = reservationRow(nodeId);
+        long micros = Sql.micros(lifetime);
+        // If two insert the row at once, the statements of the second are repeated
+        return database.run(jdbc -> {
+            String now = Dialect.of(jdbc).now();
+            jdbc.update(
+                    "update " + table + " set next_owner = ?, lease_until = " + now
+                            + " + ? where id = ? and (next_owner = ? or lease_until <= " + now + ")",
+                    claimant,
+                    micros,
+                    id,
+                    claimant);
+            List<Reservation> found = reservation(jdbc, id);
+            if (found.isEmpty()) {
+                insert(jdbc, id, "coordination-node-id", nodeId, claimant, micros);
+                found = reservation(jdbc, id);
+            }
+            return DataAccessUtils.requiredSingleResult(found);
+        });
+    }
+
+    private List<Reservation> reservation(JdbcTemplate jdbc, String id) {
+        return jdbc.query(
+                "select left(next_owner, 64), lease_until from " + table + " where id = ?",
+                (row, number) -> new Reservation(String.valueOf(row.getString(1)), row.getLong(2)),
+                id);
+    }
+
+    @Override
+    public void release(String nodeId, String claimant) {
+        int unused = database.run(jdbc -> jdbc.update(
+                "delete from " + table + " where id = ? and next_owner = ?", reservationRow(nodeId), claimant));
+    }
+
+    private String reservationRow(String nodeId) {
+        return "n" + TableFormat.digest(List.of(scope, nodeId)).substring(0, 2 * SCOPE_DIGITS);
     }
 
     private String row(String id) {

@@ -1,26 +1,40 @@
 package io.coordination.redis;
 
 import io.coordination.ProcessId;
+import io.coordination.discovery.NodeIdReservations;
+import io.coordination.discovery.NodeIdReservations.Reservation;
+import io.coordination.discovery.RegistrationReader;
+import io.coordination.discovery.RegistrationReader.Stored;
 import io.coordination.discovery.Registry;
 import io.coordination.discovery.Registry.Entry;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
-/** Registers processes in one hash of Redis, which expires with its last entry. */
-public final class RedisRegistry implements Registry {
+/** Registers processes in one hash of Redis, which expires with its last entry. A reserved node id has a key of its own. */
+public final class RedisRegistry implements Registry, NodeIdReservations {
     private static final Script REGISTER = Script.read("register");
     private static final Script UNREGISTER = Script.read("unregister");
     private static final Script INSTANCES = Script.read("instances");
+    private static final Script RESERVE = Script.read("reserve-node-id");
+    private static final Script RELEASE = Script.read("release-node-id");
+
+    /** Longer than any valid registration. */
+    private static final int MAXIMUM_BYTES = 4 * RegistrationReader.MAXIMUM_LENGTH;
 
     private final RedisDriver redis;
     private final String key;
+    private final String reservations;
+    private final RegistrationReader reader;
 
     /** Processes find each other if their prefix and their cluster are the same. */
     public RedisRegistry(RedisConnectionFactory connections, String prefix, String cluster) {
         this.redis = DedicatedRedisConnections.of(connections).calls();
         this.key = prefix + ":instances:" + cluster;
+        this.reservations = prefix + ":node-id:" + cluster + ":";
+        this.reader = new RegistrationReader("the hash " + key);
     }
 
     @Override
@@ -36,11 +50,29 @@ public final class RedisRegistry implements Registry {
 
     @Override
     public List<Entry> list() {
-        return redis.call(INSTANCES, List.of(key)).stream()
-                .filter(Objects::nonNull)
-                .map(value -> value.toString().split("\n"))
-                .map(lines -> new Entry(
-                        ProcessId.parse(lines[2]), lines[3], Long.parseLong(lines[0]), Long.parseLong(lines[1])))
-                .toList();
+        List<?> texts = redis.call(
+                INSTANCES,
+                List.of(key),
+                Integer.toString(RegistrationReader.MAXIMUM_COUNT),
+                Integer.toString(MAXIMUM_BYTES));
+        List<Stored> registrations = new ArrayList<>();
+        for (int i = 0; i + 1 < texts.size(); i += 2) {
+            // A later release may add lines
+            String[] lines = Arrays.copyOf(String.valueOf(texts.get(i + 1)).split("\n"), 4);
+            registrations.add(new Stored(String.valueOf(texts.get(i)), lines[2], lines[3], lines[0], lines[1]));
+        }
+        return reader.read(registrations);
+    }
+
+    @Override
+    public Reservation reserve(String nodeId, String claimant, Duration lifetime) {
+        List<?> lines =
+                redis.call(RESERVE, List.of(reservations + nodeId), claimant, Long.toString(lifetime.toMillis()));
+        return new Reservation(String.valueOf(lines.get(0)), Long.parseLong(String.valueOf(lines.get(1))));
+    }
+
+    @Override
+    public void release(String nodeId, String claimant) {
+        Object unused = redis.call(RELEASE, List.of(reservations + nodeId), claimant);
     }
 }

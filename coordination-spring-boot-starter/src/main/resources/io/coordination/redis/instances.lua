@@ -1,8 +1,25 @@
--- KEYS: instances. Returns the values that have not expired, and removes the others.
+-- KEYS: instances. ARGV: the most entries to return, the most bytes of each text.
+-- Returns the id and the value of the entries that expire first. Removes expired entries, and returns one without times a last time.
 local time = redis.call('TIME')
 local now = time[1] * 1000000 + time[2]
-local all, live = redis.call('HGETALL', KEYS[1]), {}
-for i = 1, #all, 2 do
-  if tonumber(string.match(all[i + 1], '^%d+\n(%d+)') or 0) > now then live[#live + 1] = all[i + 1] else redis.call('HDEL', KEYS[1], all[i]) end
+local found, seen, cursor, scanned = {}, {}, '0', 0
+-- The scan is bounded, as Redis answers nothing else meanwhile
+repeat
+  local page = redis.call('HSCAN', KEYS[1], cursor, 'COUNT', 256)
+  cursor, scanned = page[1], scanned + #page[2] / 2
+  for i = 1, #page[2], 2 do
+    local id, value = page[2][i], string.sub(page[2][i + 1], 1, ARGV[2])
+    local ends = tonumber(string.match(value, '^%d+\n(%d+)') or '')
+    if not ends or ends <= now then redis.call('HDEL', KEYS[1], id) end
+    if (not ends or ends > now) and not seen[id] then
+      seen[id] = true
+      found[#found + 1] = {ends or math.huge, string.sub(id, 1, ARGV[2]), value}
+    end
+  end
+until cursor == '0' or scanned >= 16384
+table.sort(found, function(a, b) return a[1] < b[1] end)
+local answer = {}
+for i = 1, math.min(#found, tonumber(ARGV[1])) do
+  answer[2 * i - 1], answer[2 * i] = found[i][2], found[i][3]
 end
-return live
+return answer

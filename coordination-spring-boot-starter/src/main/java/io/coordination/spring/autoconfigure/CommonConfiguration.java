@@ -5,6 +5,7 @@ import io.coordination.runtime.SystemTimeSource;
 import io.coordination.time.TimeSource;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.thread.Threading;
@@ -26,8 +27,12 @@ final class CommonConfiguration {
     }
 
     @Bean
-    OwnProcess coordinationOwnProcess(CoordinationProperties properties, TimeSource time, Environment environment) {
-        return OwnProcess.begin(properties, environment, time);
+    OwnProcess coordinationOwnProcess(
+            CoordinationProperties properties,
+            TimeSource time,
+            Environment environment,
+            ObjectProvider<NodeIdClaim> claims) {
+        return OwnProcess.begin(properties, environment, time, claims::getIfAvailable);
     }
 
     @Bean

@@ -16,6 +16,7 @@ import io.coordination.lock.PolledLeaseStore;
 import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.spring.autoconfigure.TableInitializer.Table;
 import java.sql.SQLException;
+import java.util.Optional;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.env.Environment;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -87,10 +90,19 @@ public final class JdbcLocksAutoConfiguration {
             DataSources databases,
             LockConnections connections,
             JdbcWakeUps wakeUps,
+            ObjectProvider<NodeIdClaim> claims,
             @Qualifier("coordinationLockTableInitializer") ObjectProvider<TableInitializer> initializer) {
         LockTable table = databases.lockTable();
         JdbcLeaseStore store =
                 new JdbcLeaseStore(connections.statements(), table, DataSources.PATIENCE, wakeUps.shared());
+        Optional<RuntimeException> away = claims.stream()
+                .flatMap(claim -> claim.failure().stream())
+                .filter(TableInitializer::isAway)
+                .findAny();
+        if (away.isPresent()) {
+            warnOfOutage(NestedExceptionUtils.getMostSpecificCause(away.get()));
+            return store;
+        }
         boolean isLate = initializer.stream().anyMatch(TableInitializer::isLate);
         try {
             store.check();
@@ -106,9 +118,13 @@ public final class JdbcLocksAutoConfiguration {
                         "coordination.jdbc.lock-table", table.name(), String.valueOf(missing.getMessage()));
             }
         } catch (SQLException | DataAccessException unavailable) {
-            log.warn("The database does not answer, and no lock is granted until it does: {}", unavailable.toString());
+            warnOfOutage(unavailable);
         }
         return store;
+    }
+
+    private static void warnOfOutage(Throwable failure) {
+        log.warn("The database does not answer, and no lock is granted until it does: {}", failure.toString());
     }
 
     @Bean(destroyMethod = "close")
@@ -130,11 +146,28 @@ public final class JdbcLocksAutoConfiguration {
     }
 
     @Bean
-    @DependsOn("coordinationJdbcLeaseStore")
     @ConditionalOnMissingBean(Channel.class)
     @ConditionalOnProperty(name = "coordination.peers.enabled", matchIfMissing = true)
-    JdbcRegistry coordinationRegistry(DataSources databases, LockConnections connections, OwnProcess own) {
-        return new JdbcRegistry(connections.statements(), databases.lockTable(), own.cluster(), DataSources.PATIENCE);
+    JdbcRegistry coordinationRegistry(
+            DataSources databases,
+            LockConnections connections,
+            CoordinationProperties properties,
+            Environment environment) {
+        if (!PoolAddress.isEmbedded(PoolAddress.of(databases.named()))) {
+            ClusterName.warnIfMissing(properties, environment);
+        }
+        return new JdbcRegistry(
+                connections.statements(),
+                databases.lockTable(),
+                ClusterName.of(properties, environment),
+                DataSources.PATIENCE);
+    }
+
+    @Bean
+    @ConditionalOnMissingBean(Channel.class)
+    @ConditionalOnProperty(name = "coordination.peers.enabled", matchIfMissing = true)
+    NodeIdClaim coordinationNodeIdClaim(@Qualifier("coordinationRegistry") JdbcRegistry registry) {
+        return new NodeIdClaim(registry, registry);
     }
 
     @Bean

@@ -4,12 +4,12 @@ import io.coordination.ProcessId;
 import io.coordination.peer.DataDirectory;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.Workers;
-import io.coordination.spring.autoconfigure.CoordinationProperties.Store;
 import io.coordination.time.HybridClock;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
@@ -31,12 +31,17 @@ record OwnProcess(
         NodeName name)
         implements AutoCloseable {
 
-    static OwnProcess begin(CoordinationProperties properties, Environment environment, TimeSource time) {
-        String cluster = cluster(properties, environment);
+    /** @param claims gives null if copies do not register in a store; asked only for a default node id */
+    static OwnProcess begin(
+            CoordinationProperties properties,
+            Environment environment,
+            TimeSource time,
+            Supplier<@Nullable NodeIdClaim> claims) {
+        String cluster = ClusterName.of(properties, environment);
         String path = properties.peers().dataDirectory();
         // A data directory belongs to one name
         NodeName name = properties.nodeId() == null && path == null && properties.discovers()
-                ? NodeName.claim(properties.effectiveNodeId(), cluster)
+                ? defaultName(new HostNames(properties.effectiveNodeId(), cluster), claims.get())
                 : new NodeName(properties.effectiveNodeId(), null);
         DataDirectory directory = StringUtils.hasText(path)
                 ? new DataDirectory(Path.of(path), name.name(), Workers.onDemand("coordination-data"))
@@ -47,21 +52,8 @@ record OwnProcess(
         return new OwnProcess(id, cluster, time, new HybridClock(), new SystemScheduler(time), directory, name);
     }
 
-    /** By default, listed instances take the name of the application, and discovered ones the name under which they share their locks. */
-    private static String cluster(CoordinationProperties properties, Environment environment) {
-        String given = properties.peers().cluster();
-        if (StringUtils.hasText(given)) {
-            return given;
-        }
-        String application = environment.getProperty("spring.application.name", "default");
-        if (!properties.discovers()) {
-            return application;
-        }
-        String shared = properties.store() == Store.REDIS
-                ? properties.redis().prefix()
-                : properties.jdbc().application();
-        String name = shared != null ? shared : application;
-        return StringUtils.hasText(name) ? name : "default";
+    private static NodeName defaultName(HostNames names, @Nullable NodeIdClaim claim) {
+        return claim == null ? names.takeLowest(name -> true) : claim.take(names);
     }
 
     String nodeId() {

@@ -15,6 +15,8 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -25,6 +27,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
+import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.dao.QueryTimeoutException;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.util.ClassUtils;
@@ -93,11 +97,18 @@ public final class RedisLocksAutoConfiguration {
         }
 
         @Bean(destroyMethod = "close")
-        ThreadedLeaseStore coordinationLeaseStore(PolledLeaseStore polled, OwnProcess own) {
+        ThreadedLeaseStore coordinationLeaseStore(
+                PolledLeaseStore polled, OwnProcess own, ObjectProvider<NodeIdClaim> claims) {
             ThreadedLeaseStore store =
                     new ThreadedLeaseStore(polled, "coordination-redis", PATIENCE, own.time(), own.scheduler());
-            String warning = store.warning();
-            Throwable problem = store.problem();
+            Throwable away = claims.stream()
+                    .flatMap(claim -> claim.failure().stream())
+                    .filter(failure -> failure instanceof DataAccessResourceFailureException
+                            || failure instanceof QueryTimeoutException)
+                    .findAny()
+                    .orElse(null);
+            String warning = away == null ? store.warning() : null;
+            Throwable problem = away == null ? store.problem() : away;
             if (problem != null) {
                 log.warn("Redis does not answer, and no lock is granted until it does: {}", problem.toString());
             } else if (warning != null) {
@@ -109,8 +120,17 @@ public final class RedisLocksAutoConfiguration {
         @Bean
         @ConditionalOnMissingBean(Channel.class)
         @ConditionalOnProperty(name = "coordination.peers.enabled", matchIfMissing = true)
-        RedisRegistry coordinationRegistry(RedisConnections redis, OwnProcess own) {
-            return new RedisRegistry(redis.dedicated(), redis.prefix, own.cluster());
+        RedisRegistry coordinationRegistry(
+                RedisConnections redis, CoordinationProperties properties, Environment environment) {
+            ClusterName.warnIfMissing(properties, environment);
+            return new RedisRegistry(redis.dedicated(), redis.prefix, ClusterName.of(properties, environment));
+        }
+
+        @Bean
+        @ConditionalOnMissingBean(Channel.class)
+        @ConditionalOnProperty(name = "coordination.peers.enabled", matchIfMissing = true)
+        NodeIdClaim coordinationNodeIdClaim(@Qualifier("coordinationRegistry") RedisRegistry registry) {
+            return new NodeIdClaim(registry, registry);
         }
 
         @Bean

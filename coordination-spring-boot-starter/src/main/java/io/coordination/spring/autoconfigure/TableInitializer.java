@@ -28,7 +28,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
-import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.boot.sql.init.DatabaseInitializationSettings;
@@ -117,8 +116,7 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
         SimpleDriverDataSource settings = PoolAddress.of(getDataSource());
         return settings == null || settings.getDriver() == null
                 ? super.isEmbeddedDatabase()
-                : EmbeddedDatabaseConnection.isEmbedded(
-                        settings.getDriver().getClass().getName(), settings.getUrl());
+                : PoolAddress.isEmbedded(settings);
     }
 
     @Override
@@ -210,7 +208,7 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
     }
 
     /** No connection, or a broken one. */
-    private static boolean isAway(Throwable failure) {
+    static boolean isAway(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof SQLException sql
                     && (sql instanceof SQLTransientConnectionException

@@ -1,0 +1,93 @@
+package io.coordination.discovery;
+
+import io.coordination.ProcessId;
+import io.coordination.discovery.Registry.Entry;
+import io.coordination.runtime.LogText;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Turns the texts of a store into the entries of a {@link Registry}. It skips unreadable ones, and warns once while there are any. Internal. */
+public final class RegistrationReader {
+    /** A registry reads at most so many registrations. It prefers those that expire first, as running processes register for a short time. */
+    public static final int MAXIMUM_COUNT = 4 * Roster.MOST;
+
+    /** The most characters of a field. A registry cuts a longer field to one more, or later. */
+    public static final int MAXIMUM_LENGTH = 512;
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
+    private static final int LOGGED_ID_LENGTH = 64;
+
+    private final String place;
+    private volatile boolean hasWarned;
+
+    /** A registration as the store has it. A missing field is null. */
+    public record Stored(
+            String id,
+            @Nullable String process,
+            @Nullable String details,
+            @Nullable String since,
+            @Nullable String until) {}
+
+    /** Warnings name the place, such as "the table coordination_lock". */
+    public RegistrationReader(String place) {
+        this.place = place;
+    }
+
+    /** {@return the readable entries} */
+    public List<Entry> read(List<Stored> registrations) {
+        List<Entry> entries = new ArrayList<>();
+        String problem = null;
+        for (Stored stored : registrations) {
+            try {
+                entries.add(entry(stored));
+            } catch (IllegalArgumentException unreadable) {
+                String id = stored.id().substring(0, Math.min(stored.id().length(), LOGGED_ID_LENGTH));
+                problem = "The registration \"" + id + "\" in " + place + " cannot be read, and is skipped. "
+                        + unreadable.getMessage() + " Delete it. Unreadable registrations are not reported again.";
+            }
+        }
+        if (registrations.size() >= MAXIMUM_COUNT) {
+            problem = "There are " + MAXIMUM_COUNT + " registrations or more in " + place
+                    + ", and further ones are skipped. Delete those that belong to no running instance.";
+        }
+        if (problem != null && !hasWarned) {
+            log.warn("{}", LogText.of(problem));
+        }
+        hasWarned = problem != null;
+        return entries;
+    }
+
+    private static Entry entry(Stored stored) {
+        return new Entry(
+                process(field(stored.process(), "process")),
+                field(stored.details(), "details"),
+                time(field(stored.since(), "start")),
+                time(field(stored.until(), "expiry")));
+    }
+
+    private static String field(@Nullable String text, String name) {
+        if (text == null || text.length() > MAXIMUM_LENGTH) {
+            throw new IllegalArgumentException(
+                    "Its " + name + " must be present, with at most " + MAXIMUM_LENGTH + " characters.");
+        }
+        return text;
+    }
+
+    private static ProcessId process(String text) {
+        try {
+            return ProcessId.parse(text);
+        } catch (IllegalArgumentException invalid) {
+            throw new IllegalArgumentException("Its process must be a node id, a slash and a number.", invalid);
+        }
+    }
+
+    private static long time(String text) {
+        if (!text.matches("[0-9]{1,18}")) {
+            throw new IllegalArgumentException("Its times must be numbers of 1 to 18 digits.");
+        }
+        return Long.parseLong(text);
+    }
+}

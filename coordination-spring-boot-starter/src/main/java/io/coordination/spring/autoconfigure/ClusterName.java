@@ -1,0 +1,55 @@
+package io.coordination.spring.autoconfigure;
+
+import io.coordination.spring.autoconfigure.CoordinationProperties.Store;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
+
+/** Only instances of one cluster link. By default, listed ones take the name of the application, and discovered ones the name under which they share their locks. */
+final class ClusterName {
+    private static final Logger log = LoggerFactory.getLogger(ClusterName.class);
+    private static final String DEFAULT = "default";
+
+    private ClusterName() {}
+
+    static String of(CoordinationProperties properties, Environment environment) {
+        String name = configured(properties, environment);
+        return name == null ? DEFAULT : name;
+    }
+
+    /** For copies that find each other in a store that other applications may use. */
+    static void warnIfMissing(CoordinationProperties properties, Environment environment) {
+        if (configured(properties, environment) != null) {
+            return;
+        }
+        String risk =
+                ", so this instance joins the cluster \"default\". It links with every such application in the same store, and they get each"
+                        + " other's messages.";
+        if (properties.store() == Store.JDBC && properties.jdbc().application() != null) {
+            log.warn("coordination.jdbc.application is empty{} Set coordination.peers.cluster.", risk);
+        } else {
+            log.warn(
+                    "spring.application.name is not set{} Set spring.application.name, which also gives the application its own locks. To keep"
+                            + " sharing locks with running instances, set coordination.peers.cluster instead.",
+                    risk);
+        }
+    }
+
+    private static @Nullable String configured(CoordinationProperties properties, Environment environment) {
+        String given = properties.peers().cluster();
+        if (StringUtils.hasText(given)) {
+            return given;
+        }
+        String application = environment.getProperty("spring.application.name");
+        if (!properties.discovers()) {
+            return application;
+        }
+        String shared = properties.store() == Store.REDIS
+                ? properties.redis().prefix()
+                : properties.jdbc().application();
+        String name = shared != null ? shared : application;
+        return StringUtils.hasText(name) ? name : null;
+    }
+}

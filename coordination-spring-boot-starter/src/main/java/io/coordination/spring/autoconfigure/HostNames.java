@@ -1,0 +1,100 @@
+package io.coordination.spring.autoconfigure;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The node ids of copies on this machine: the host name, and then the same with ".2", ".3". A copy holds its number as a lock on a temporary
+ * file. Unlike a registration, that lock needs no store, lasts while a context is paused, and ends as soon as its process is killed. Release 0.2
+ * knows only this lock.
+ */
+record HostNames(String host, String cluster) {
+    private static final Logger log = LoggerFactory.getLogger(HostNames.class);
+    private static final int MOST = 1_024;
+
+    /** Never closed: closing any channel of a file releases all locks of this process on it. */
+    private static final Map<Path, FileChannel> FILES = new HashMap<>();
+
+    /** Takes the lowest name that no copy on this machine has, and that is accepted. The predicate runs while the name is locked. */
+    NodeName takeLowest(Predicate<String> accepts) {
+        for (int number = 1; number <= MOST; number++) {
+            NodeName name = tryTake(number);
+            if (name == null) {
+                continue;
+            }
+            try {
+                if (accepts.test(name.name())) {
+                    return name;
+                }
+            } catch (RuntimeException failure) {
+                name.close();
+                throw failure;
+            }
+            name.close();
+        }
+        return numbered(1);
+    }
+
+    /** Whether this is one of the names, and no copy on this machine has it. */
+    boolean isFree(String nodeId) {
+        Matcher name = Pattern.compile(Pattern.quote(host) + "(?:\\.([1-9][0-9]{0,8}))?")
+                .matcher(nodeId);
+        if (!name.matches()) {
+            return false;
+        }
+        try (NodeName taken = tryTake(name.group(1) == null ? 1 : Integer.parseInt(name.group(1)))) {
+            return taken != null;
+        }
+    }
+
+    /** Whether the host name says nothing about the machine, as on serverless platforms. */
+    boolean isLocalhost() {
+        return host.toLowerCase(Locale.ROOT).matches("localhost(\\.localdomain)?");
+    }
+
+    /** Returns a name without its lock. */
+    NodeName numbered(int number) {
+        return new NodeName(number == 1 ? host : host + "." + number, null);
+    }
+
+    private @Nullable NodeName tryTake(int number) {
+        try {
+            FileLock lock = file().tryLock(number, 1, false);
+            return lock == null ? null : new NodeName(numbered(number).name(), lock);
+        } catch (OverlappingFileLockException heldInThisJvm) {
+            return null;
+        } catch (IOException readOnly) {
+            log.debug("Copies on this machine cannot lock their numbers, so only the store keeps them apart", readOnly);
+            return numbered(number);
+        }
+    }
+
+    private FileChannel file() throws IOException {
+        String scope = Integer.toHexString(Objects.hash(host, cluster, System.getProperty("user.name")));
+        Path path = Path.of(System.getProperty("java.io.tmpdir"), "coordination-" + scope + ".lock");
+        synchronized (FILES) {
+            FileChannel file = FILES.get(path);
+            if (file == null) {
+                file = FileChannel.open(
+                        path, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+                FILES.put(path, file);
+            }
+            return file;
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package io.coordination.spring.autoconfigure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.ProcessId;
+import io.coordination.jdbc.CopiesOnAStore;
+import io.coordination.jdbc.JdbcRegistry;
+import io.coordination.jdbc.LockTable;
+import io.coordination.redis.RealRedis;
+import io.coordination.redis.RedisRegistry;
+import io.coordination.spring.actuate.CoordinationNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+class NodeIdClaimTests {
+    private static final Duration HOUR = Duration.ofHours(1);
+    private static final String OTHER = "0".repeat(32);
+
+    private final String prefix = "names-" + UUID.randomUUID();
+    private final RedisRegistry registry = new RedisRegistry(RealRedis.connections(), prefix, prefix);
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(5);
+    private final List<AutoCloseable> taken = new CopyOnWriteArrayList<>();
+
+    @AfterEach
+    void close() throws Exception {
+        threads.shutdownNow();
+        for (AutoCloseable each : taken) {
+            each.close();
+        }
+    }
+
+    /** Each has its own lock file. */
+    private static HostNames container(String host) {
+        return new HostNames(host, UUID.randomUUID().toString());
+    }
+
+    private String take(HostNames names) {
+        return take(new NodeIdClaim(registry, registry), names);
+    }
+
+    private String take(NodeIdClaim claim, HostNames names) {
+        NodeName name = claim.take(names);
+        taken.addAll(List.of(claim, name));
+        return name.name();
+    }
+
+    /** Registers without a reservation, as release 0.2 does. */
+    private void keepRegistered(String nodeId) {
+        Runnable renew = () -> registry.put(OTHER, new ProcessId(nodeId, 1), "details", HOUR);
+        renew.run();
+        Object unused = threads.scheduleWithFixedDelay(renew, 50, 50, TimeUnit.MILLISECONDS);
+    }
+
+    @Test
+    void containersThatStartAtOnceGetTheLowestNumbers() {
+        List<CompletableFuture<String>> names = Stream.generate(
+                        () -> CompletableFuture.supplyAsync(() -> take(container("host")), threads))
+                .limit(4)
+                .toList();
+        assertThat(names.stream().map(CompletableFuture::join))
+                .containsExactlyInAnyOrder("host", "host.2", "host.3", "host.4");
+    }
+
+    @Test
+    void anApplicationLeavesItsHostNameToACopyThatRunsElsewhere() {
+        String host = NodeName.ofThisMachine(System.getenv());
+        keepRegistered(host);
+        ApplicationContextRunner application = LostWakeUpsTests.CONTEXT
+                .withPropertyValues("coordination.store=redis", "coordination.redis.prefix=" + prefix)
+                .withBean(
+                        RedisConnectionFactory.class,
+                        () -> new LettuceConnectionFactory(
+                                "localhost", RealRedis.connections().getPort()));
+
+        application.run(
+                copy -> assertThat(copy.getBean(CoordinationNode.class).id()).isEqualTo(host + ".2"));
+        application
+                .withPropertyValues("coordination.node-id=" + host)
+                .run(copy ->
+                        assertThat(copy.getBean(CoordinationNode.class).id()).isEqualTo(host));
+    }
+
+    @Test
+    void theSuccessorOfAKilledCopyGetsItsNameBesideARunningOne() {
+        HostNames machine = container("host");
+        taken.add(machine.takeLowest(name -> true));
+        keepRegistered("host");
+        registry.put("1".repeat(32), new ProcessId("host.2", 1), "killed", Duration.ofMillis(1_500));
+
+        assertThat(take(machine)).isEqualTo("host.2");
+    }
+
+    @Test
+    void theSuccessorOfACopyThatWasKilledWhileItStartedGetsItsName() {
+        registry.reserve("host", OTHER, Duration.ofMillis(500));
+        assertThat(take(container("host"))).isEqualTo("host");
+    }
+
+    @Test
+    void aReservationEndsWhenTheApplicationHasStarted() {
+        NodeIdClaim claim = new NodeIdClaim(registry, registry);
+        take(claim, container("host"));
+        assertThat(registry.reserve("host", OTHER, HOUR).claimant()).isNotEqualTo(OTHER);
+
+        claim.start();
+
+        CopiesOnAStore.eventually(() ->
+                assertThat(registry.reserve("host", OTHER, HOUR).claimant()).isEqualTo(OTHER));
+    }
+
+    @Test
+    void withoutTheStoreOnlyLocalhostGetsARandomNumber() {
+        JdbcRegistry away = new JdbcRegistry(
+                new DriverManagerDataSource("jdbc:h2:mem:absent;IFEXISTS=TRUE"),
+                new LockTable(LockTable.DEFAULT_NAME),
+                "shop",
+                HOUR);
+        HostNames machine = container("host");
+
+        assertThat(take(new NodeIdClaim(away, away), machine)).isEqualTo("host");
+        assertThat(take(new NodeIdClaim(away, away), machine)).isEqualTo("host.2");
+        assertThat(take(new NodeIdClaim(away, away), container("localhost"))).matches("localhost\\.\\d{9}");
+    }
+}
