@@ -197,6 +197,11 @@ final class Dispatcher {
         releaseBy = releases.isEmpty() ? Alarm.NEVER : now;
     }
 
+    /** Undoes {@link #stop}. */
+    void resume() {
+        isStopped = false;
+    }
+
     boolean isFinished() {
         return isStopped && running.isEmpty() && waiting.isEmpty() && releases.isEmpty() && polling == null;
     }

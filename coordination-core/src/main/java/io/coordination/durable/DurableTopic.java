@@ -147,9 +147,21 @@ final class DurableTopic {
         return Math.min(progress.head(), store.log().firstSince(name, since).orElse(Long.MAX_VALUE) - 1);
     }
 
-    /** Ends the work on the topic, and tells the others that this instance has left. */
-    void leave() {
+    /** Ends the work on the topic, but not that of its listeners. */
+    void stop() {
         Object unused = CompletableFuture.allOf(sequencing.stop(), deleting.stop());
+    }
+
+    /** Undoes {@link #stop}, and ends the pause of the listeners. They must then be registered again. */
+    void resume() {
+        isRegistered = false;
+        sequencing.resume();
+        deleting.resume();
+        listeners.forEach(LogListener::resume);
+    }
+
+    /** Tells the others that this instance has left. */
+    void leave() {
         if (isRegistered && !listeners.isEmpty()) {
             Set<String> mayReturn = listeners.stream()
                     .map(listener -> listener.calls().subscriber)

@@ -6,6 +6,7 @@ import io.coordination.causal.Outbox;
 import io.coordination.causal.SynchronizerBuilder;
 import io.coordination.channel.Channel;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,16 @@ public final class DurableTopics {
         }
         kept.include(backlogs);
         return new LogSynchronizer(broadcast, topics, outbox, backlogs);
+    }
+
+    /** {@return completes when the running messages are handled, and the others know} Stops reading the log, as an instance that ends does. */
+    public CompletableFuture<@Nullable Void> pause() {
+        return lacksTables() ? CompletableFuture.completedFuture(null) : topics.pause();
+    }
+
+    /** Ends a pause, if there is one. The listeners go on like those of a new instance. Blocks until they are registered, or the database has failed. */
+    public void resume() {
+        topics.resume();
     }
 
     /** {@return the view of operators} */

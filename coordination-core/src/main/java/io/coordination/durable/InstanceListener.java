@@ -237,7 +237,15 @@ final class InstanceListener<T> implements LogListener {
     }
 
     @Override
-    public CompletableFuture<@Nullable Void> stop() {
+    public CompletableFuture<@Nullable Void> pause() {
         return task.stop();
+    }
+
+    @Override
+    public void resume() {
+        // The next registration says where to go on, as for a new instance
+        start = null;
+        failures = 0;
+        task.resume();
     }
 }

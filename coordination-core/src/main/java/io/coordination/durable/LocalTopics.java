@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,6 +37,8 @@ final class LocalTopics {
 
     /** Null until the database has answered. */
     private volatile @Nullable Boolean hasTables;
+
+    private final AtomicBoolean isPaused = new AtomicBoolean();
 
     private volatile long announceAt = Long.MIN_VALUE;
 
@@ -151,7 +154,28 @@ final class LocalTopics {
     /** Completes when the others know that this instance has left, or the database has refused that. */
     CompletableFuture<@Nullable Void> leave() {
         confirmations.close();
-        return looking.stop().thenRunAsync(() -> byName.values().forEach(this::leave), executor);
+        return leaveAfter(CompletableFuture.completedFuture(null));
+    }
+
+    /** Stops the listeners, and then leaves as an instance that stops does. */
+    CompletableFuture<@Nullable Void> pause() {
+        isPaused.set(true);
+        return leaveAfter(CompletableFuture.allOf(all().map(LogListener::pause).toArray(CompletableFuture[]::new)));
+    }
+
+    /** Does nothing unless this instance is paused. */
+    void resume() {
+        if (isPaused.getAndSet(false)) {
+            byName.values().forEach(DurableTopic::resume);
+            looking.resume();
+            start();
+        }
+    }
+
+    private CompletableFuture<@Nullable Void> leaveAfter(CompletableFuture<?> listeners) {
+        byName.values().forEach(DurableTopic::stop);
+        return CompletableFuture.allOf(listeners, looking.stop())
+                .thenRunAsync(() -> byName.values().forEach(this::leave), executor);
     }
 
     private void leave(DurableTopic topic) {

@@ -21,5 +21,13 @@ sealed interface LogListener permits InstanceListener, SharedListener {
     SubscriberProgress progress();
 
     /** Begins no more messages. Completes when the running ones have ended, and that is recorded. */
-    CompletableFuture<@Nullable Void> stop();
+    CompletableFuture<@Nullable Void> pause();
+
+    /** Ends a pause. The listener must then be registered again. */
+    void resume();
+
+    /** As {@link #pause}, for good. */
+    default CompletableFuture<@Nullable Void> stop() {
+        return pause();
+    }
 }

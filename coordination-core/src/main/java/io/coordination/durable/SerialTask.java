@@ -15,8 +15,8 @@ final class SerialTask {
     private final Executor executor;
     private final DurableContext context;
     private final Outage outage;
-    private final CompletableFuture<@Nullable Void> stopped = new CompletableFuture<>();
 
+    private CompletableFuture<@Nullable Void> stopped = new CompletableFuture<>();
     private boolean isRequested;
     private boolean isRunning;
     private boolean isStopped;
@@ -101,21 +101,33 @@ final class SerialTask {
         }
     }
 
-    /** Begins no more runs. Completes when the present one has ended. */
+    /** Begins no more runs, until {@link #resume}. Completes when the present one has ended. */
     CompletableFuture<@Nullable Void> stop() {
+        CompletableFuture<@Nullable Void> end;
         synchronized (this) {
             isStopped = true;
+            end = stopped;
         }
         completeIfStopped();
-        return stopped;
+        return end;
+    }
+
+    /** Takes requests again. */
+    void resume() {
+        synchronized (this) {
+            isStopped = false;
+            stopped = new CompletableFuture<>();
+        }
     }
 
     private void completeIfStopped() {
+        CompletableFuture<@Nullable Void> end;
         synchronized (this) {
             if (!isStopped || isRunning) {
                 return;
             }
+            end = stopped;
         }
-        stopped.complete(null);
+        end.complete(null);
     }
 }

@@ -25,10 +25,12 @@ final class SharedListener<T> implements LogListener {
     private final Outage pollOutage;
     private final Outage callOutage;
     private final Stepper stepper;
-    private final CompletableFuture<@Nullable Void> finished = new CompletableFuture<>();
 
     /** Only in steps. */
     private final Dispatcher dispatcher;
+
+    /** Only in steps. */
+    private CompletableFuture<@Nullable Void> finished = new CompletableFuture<>();
 
     private volatile boolean isRegistered;
 
@@ -84,7 +86,8 @@ final class SharedListener<T> implements LogListener {
             start(polls, () -> send(poll), dispatcher::pollFailed);
         }
         if (dispatcher.isFinished()) {
-            stepper.afterwards(() -> finished.complete(null));
+            CompletableFuture<@Nullable Void> end = finished;
+            stepper.afterwards(() -> end.complete(null));
         }
         return dispatcher.due();
     }
@@ -202,8 +205,23 @@ final class SharedListener<T> implements LogListener {
     }
 
     @Override
+    public CompletableFuture<@Nullable Void> pause() {
+        return stepper.take(now -> {
+            dispatcher.stop(now);
+            return finished;
+        });
+    }
+
+    @Override
+    public void resume() {
+        stepper.act(now -> {
+            dispatcher.resume();
+            finished = new CompletableFuture<>();
+        });
+    }
+
+    @Override
     public CompletableFuture<@Nullable Void> stop() {
-        stepper.act(dispatcher::stop);
-        return finished.whenComplete((done, failure) -> stepper.close());
+        return pause().whenComplete((done, failure) -> stepper.close());
     }
 }

@@ -11,6 +11,7 @@ import io.coordination.jdbc.JdbcDurableStore;
 import io.coordination.jdbc.JdbcOutbox;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.Workers;
+import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,6 +25,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
@@ -48,6 +50,9 @@ import org.springframework.util.function.SingletonSupplier;
 public final class DurableTopicsAutoConfiguration {
 
     private static final Logger log = LoggerFactory.getLogger(DurableTopicsAutoConfiguration.class);
+
+    /** A pause waits no longer for running listeners and the database. */
+    private static final long PAUSE_TIMEOUT_SECONDS = 3;
 
     @Bean(destroyMethod = "close")
     @DependsOnDatabaseInitialization
@@ -84,6 +89,16 @@ public final class DurableTopicsAutoConfiguration {
                 messages.patience(),
                 messages.retention());
         return new DurableTopics(messages.durableTopics(), outbox, context, channel.getIfUnique());
+    }
+
+    /** Spring pauses the cached contexts of other tests. Their listeners must not take the messages of the running one. */
+    @Bean
+    CoordinationLifecycle coordinationDurableTopicsLifecycle(DurableTopics topics, ApplicationContext context) {
+        return new CoordinationLifecycle(Phases.MESSAGES, context)
+                .onEveryStart(topics::resume)
+                .onPause(() -> topics.pause()
+                        .thenApply(done -> true)
+                        .completeOnTimeout(false, PAUSE_TIMEOUT_SECONDS, TimeUnit.SECONDS));
     }
 
     @Bean

@@ -126,6 +126,38 @@ class DurableTopicsAutoConfigurationTests {
         });
     }
 
+    static class Invoices {
+
+        final List<String> written = new CopyOnWriteArrayList<>();
+
+        @CausalListener(topic = "sales", name = "invoices", oncePerApplication = true)
+        void write(String order) {
+            written.add(order);
+        }
+    }
+
+    @Test
+    void aPausedContextHandlesNoMessagesAndGoesOnLikeANewInstance() {
+        ApplicationContextRunner shop = context.withBean(Mails.class).withBean(Invoices.class);
+        shop.run(first -> {
+            first.pause();
+            shop.withPropertyValues("coordination.node-id=box-b").run(second -> {
+                messages(second).publish("sales", "during the pause");
+                assertHandledOnly(second, "during the pause");
+            });
+            first.restart();
+            messages(first).publish("sales", "after the pause");
+            assertHandledOnly(first, "after the pause");
+        });
+    }
+
+    private static void assertHandledOnly(ApplicationContext copy, String order) {
+        eventually(() -> {
+            assertThat(copy.getBean(Mails.class).mailed).containsExactly(order);
+            assertThat(copy.getBean(Invoices.class).written).containsExactly(order);
+        });
+    }
+
     @Retention(RetentionPolicy.RUNTIME)
     @CausalListener(topic = "sales", oncePerApplication = true, concurrency = 1)
     @interface OneAtATime {}
