@@ -110,6 +110,8 @@ class ArchitectureTests {
             io.coordination.discovery.Discovery
             io.coordination.discovery.LinkSecurity
             io.coordination.discovery.Mailbox
+            io.coordination.discovery.NodeIdReservations
+            io.coordination.discovery.RegistrationReader
             io.coordination.discovery.Registry
             io.coordination.durable.Cursor
             io.coordination.durable.Cursors
@@ -235,6 +237,7 @@ class ArchitectureTests {
             io.coordination.runtime.Observers
             io.coordination.runtime.RunningBody
             io.coordination.runtime.RunningListener
+            io.coordination.runtime.SanitizingLogger
             io.coordination.runtime.SecureNonces
             io.coordination.runtime.Stepper
             io.coordination.runtime.SystemScheduler

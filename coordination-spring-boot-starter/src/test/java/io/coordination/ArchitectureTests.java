@@ -45,6 +45,7 @@ class ArchitectureTests {
             io.coordination.annotation.WithLock
             io.coordination.jdbc.DedicatedConnections
             io.coordination.jdbc.EndedTransactions
+            io.coordination.jdbc.FallbackMailbox
             io.coordination.jdbc.FenceTable
             io.coordination.jdbc.InboxCleanup
             io.coordination.jdbc.InboxTable
@@ -159,6 +160,7 @@ class ArchitectureTests {
             io.coordination.spring.metrics.PeerMeters
             io.coordination.spring.metrics.StateMeters
             io.coordination.spring.metrics.TurnTimes
+            io.coordination.spring.metrics.UnlistedNodeMeters
             io.coordination.spring.page.CoordinationPageEndpoint
             io.coordination.spring.page.OpenTransactions
             io.coordination.spring.page.PageSettings

@@ -1,35 +1,34 @@
 package io.coordination.channel;
 
-import io.coordination.runtime.LogText;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.time.Moment;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /** Logs events of links. Refusals for one cause get one line in ten minutes, so that other processes cannot fill the log. */
 final class LinkLog {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.channel");
+    private static final Logger log = SanitizingLogger.named("io.coordination.channel");
     private static final long QUIET = Duration.ofMinutes(10).toNanos();
 
     private final Map<Cause, Long> lastWarned = new EnumMap<>(Cause.class);
 
     /** @param other its node id or address */
     void refused(Cause cause, String other, String reason, Moment now) {
-        String refusal = LogText.of(other + ": " + reason);
         Long last = lastWarned.get(cause);
         if (last == null || now.nanos() - last >= QUIET) {
             lastWarned.put(cause, now.nanos());
             log.warn(
-                    "Refused {} (More refused for {} is counted, and logged at DEBUG for {} minutes.)",
-                    refusal,
+                    "Refused {}: {} (More refused for {} is counted, and logged at DEBUG for {} minutes.)",
+                    other,
+                    reason,
                     cause,
                     Duration.ofNanos(QUIET).toMinutes());
         } else {
-            log.debug("Refused {}", refusal);
+            log.debug("Refused {}: {}", other, reason);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.coordination.channel;
 
+import io.coordination.runtime.LogText;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -152,7 +153,7 @@ public class WireReader {
 
     /** {@return the exception for bytes that are no message} */
     public final MalformedMessageException malformed(String problem) {
-        return new MalformedMessageException(source() + " is malformed at byte " + (next - begin) + ": " + problem
+        return new MalformedMessageException(source() + " is malformed at byte " + (next - begin) + ": " + LogText.of(problem)
                 + ". It is dropped. If it comes again, check that both run versions that understand each other.");
     }
 

@@ -1,5 +1,6 @@
 package io.coordination.discovery;
 
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.ProcessId;
 import io.coordination.channel.Cause;
 import io.coordination.channel.Channel;
@@ -19,7 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
@@ -32,7 +32,7 @@ public final class Discovery {
     /** The consequence and the remedy if a copy is {@link #unreachable}, for people. */
     public static final String UNREACHABLE_ADVICE = UnreachableCopies.ADVICE;
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
+    private static final Logger log = SanitizingLogger.named("io.coordination.discovery");
 
     /** An entry lives for so many intervals. */
     private static final int LIFETIME = 3;

@@ -1,5 +1,6 @@
 package io.coordination.jdbc;
 
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.discovery.Mailbox;
 import java.time.Duration;
 import java.util.List;
@@ -13,7 +14,6 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 
 /**
@@ -23,7 +23,7 @@ import org.springframework.dao.DataAccessException;
  * gets none. It then announces with each batch that it reads the table, so that the others answer there.
  */
 public final class FallbackMailbox implements Mailbox {
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
+    private static final Logger log = SanitizingLogger.named("io.coordination.discovery");
 
     /** With the address of the sender. It is no packet, so release 0.2 drops it. */
     private static final String READS_TABLE = "reads-table ";

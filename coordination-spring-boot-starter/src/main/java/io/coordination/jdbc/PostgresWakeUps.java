@@ -1,5 +1,6 @@
 package io.coordination.jdbc;
 
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.ProcessId;
 import io.coordination.channel.Channel;
 import io.coordination.discovery.Mailbox;
@@ -16,13 +17,12 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 
 /** Wake-ups by notifications of PostgreSQL. One connection and one thread listen all the time. Losing a notification only delays waiters. */
 public final class PostgresWakeUps implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+    private static final Logger log = SanitizingLogger.named("io.coordination.lock");
 
     /** The same for all tables: a wake-up for another one costs an attempt. */
     static final String CHANNEL = "coordination_lock";

@@ -1,5 +1,6 @@
 package io.coordination.jdbc;
 
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.discovery.Mailbox;
 import io.coordination.runtime.SecureNonces;
 import java.time.Duration;
@@ -12,14 +13,13 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Carries packets in a table, for databases without notifications. A receiver deletes the rows that it has read. */
 public final class TableMailbox implements Mailbox {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
+    private static final Logger log = SanitizingLogger.named("io.coordination.discovery");
     private static final int AT_A_TIME = 256;
 
     /** A poll ends after so many full reads, and the next one goes on with the following senders. */

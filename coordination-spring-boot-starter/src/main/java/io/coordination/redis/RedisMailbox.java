@@ -1,5 +1,6 @@
 package io.coordination.redis;
 
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.discovery.Mailbox;
 import io.coordination.runtime.SecureNonces;
 import java.util.List;
@@ -7,13 +8,12 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /** Carries packets in channels of Redis, one for each process. It listens while the application runs. */
 public final class RedisMailbox implements Mailbox, SmartLifecycle {
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
+    private static final Logger log = SanitizingLogger.named("io.coordination.discovery");
     private static final Script SEND = Script.read("send");
 
     private final String address = new SecureNonces().hex();

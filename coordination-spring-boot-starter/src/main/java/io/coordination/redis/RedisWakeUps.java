@@ -1,5 +1,6 @@
 package io.coordination.redis;
 
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.ProcessId;
 import io.coordination.lock.Resource;
 import io.coordination.lock.SharedWakeUps;
@@ -7,7 +8,6 @@ import io.coordination.lock.WakeUps;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
@@ -17,7 +17,7 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
  */
 public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+    private static final Logger log = SanitizingLogger.named("io.coordination.lock");
 
     private final SharedWakeUps wakeUps;
     private final RedisDriver redis;

@@ -24,7 +24,7 @@ import org.springframework.validation.Validator;
 /**
  * The properties under {@code coordination}. Binding checks all of them at once; what is wrong stops the application.
  *
- * @param nodeId Unique name of this instance. Host name by default, numbered for further copies.
+ * @param nodeId Unique name of this instance. Host name by default, numbered for further copies with that host name.
  * @param store Store that grants leases: a majority of peers.members, a database, Redis, or this JVM. The members by default if there are any, else this JVM.
  * @param peers The other instances.
  * @param locks Locks.
@@ -355,7 +355,7 @@ public record CoordinationProperties(
      * @param initializeSchema When to create the tables at start-up: always, in embedded databases only, or never.
      * @param application Instances with the same one share locks, states, tokens and durable messages in these tables. The name of the application by default.
      * @param outboxTable Table of durable messages.
-     * @param mailboxTable Table that carries messages between instances without a direct link. PostgreSQL needs none.
+     * @param mailboxTable Table that carries messages between instances without a direct link. PostgreSQL needs it only where notifications do not arrive.
      */
     public record Jdbc(
             @Nullable String dataSource,

@@ -1,5 +1,6 @@
 package io.coordination.spring.websocket;
 
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.ProcessId;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.RunningListener;
@@ -10,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.messaging.Message;
 import org.springframework.messaging.MessageHeaders;
 import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
@@ -21,7 +21,7 @@ import org.springframework.messaging.support.MessageBuilder;
  * this broker, so a listener that sends on only one instance causes no warning. Safe for any thread.
  */
 final class DuplicateWarnings {
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.websocket");
+    private static final Logger log = SanitizingLogger.named("io.coordination.websocket");
     private static final String LISTENER = "coordinationListener";
     private static final String MESSAGE = "coordinationMessage";
 

@@ -1,5 +1,6 @@
 package io.coordination.spring.websocket;
 
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.ProcessId;
 import io.coordination.channel.Body;
 import io.coordination.channel.Channel;
@@ -17,14 +18,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.messaging.Message;
 import org.springframework.messaging.MessageHandler;
 import org.springframework.messaging.MessageHeaders;
 
 /** Carries frames to the brokers of other instances, large ones in parts. Never waits for them: a frame without room is dropped. */
 final class FrameForwarder {
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.websocket");
+    private static final Logger log = SanitizingLogger.named("io.coordination.websocket");
     private static final Destination DESTINATION = new Destination("browser-frames");
     private static final int PART = 60 << 10;
 

@@ -1,5 +1,6 @@
 package io.coordination.spring.websocket;
 
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.ProcessId;
 import io.coordination.channel.Body;
 import io.coordination.channel.Channel;
@@ -8,11 +9,10 @@ import io.coordination.runtime.Workers;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Runs tasks one after another on a thread of its own, and bounds the bytes of messages that wait for it. */
 final class SerialQueue {
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.websocket");
+    private static final Logger log = SanitizingLogger.named("io.coordination.websocket");
     private static final int MOST_BYTES = 16 << 20;
     private static final int OVERHEAD = 128;
 

@@ -1,21 +1,20 @@
 package io.coordination.spring.websocket;
 
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.ProcessId;
 import io.coordination.channel.Channel;
 import io.coordination.channel.Destination;
 import io.coordination.channel.Member;
 import io.coordination.channel.PeerChannel;
-import io.coordination.runtime.LogText;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Blocks the threads of a new instance until it has the subscriptions of the others. All threads share one deadline. */
 final class SubscriptionWait {
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.websocket");
+    private static final Logger log = SanitizingLogger.named("io.coordination.websocket");
 
     /** An instance that names its receivers names this one. Release 0.2 names none. */
     private static final Destination MESSAGES = new Destination("messages");
@@ -51,7 +50,7 @@ final class SubscriptionWait {
                     .toList();
             log.warn(
                     "This instance has not received the subscriptions of {} within {} s. It starts now, and its frames reach their browsers only after it has. If these instances run, see /actuator/coordination for their links.",
-                    missing.isEmpty() ? "the other instances" : LogText.of(missing.toString()),
+                    missing.isEmpty() ? "the other instances" : missing,
                     timeout.toSeconds());
         }
     }
