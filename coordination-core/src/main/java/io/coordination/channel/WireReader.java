@@ -153,8 +153,9 @@ public class WireReader {
 
     /** {@return the exception for bytes that are no message} */
     public final MalformedMessageException malformed(String problem) {
-        return new MalformedMessageException(source() + " is malformed at byte " + (next - begin) + ": " + LogText.of(problem)
-                + ". It is dropped. If it comes again, check that both run versions that understand each other.");
+        return new MalformedMessageException(
+                source() + " is malformed at byte " + (next - begin) + ": " + LogText.of(problem)
+                        + ". It is dropped. If it comes again, check that both run versions that understand each other.");
     }
 
     /** {@return whether something follows} */

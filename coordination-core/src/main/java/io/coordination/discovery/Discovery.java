@@ -1,6 +1,5 @@
 package io.coordination.discovery;
 
-import io.coordination.runtime.SanitizingLogger;
 import io.coordination.ProcessId;
 import io.coordination.channel.Cause;
 import io.coordination.channel.Channel;
@@ -9,7 +8,7 @@ import io.coordination.channel.Member;
 import io.coordination.channel.MemberState;
 import io.coordination.channel.PeerChannel;
 import io.coordination.channel.PeerChannelBuilder;
-import io.coordination.runtime.LogText;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Stepper;
 import io.coordination.time.Alarm;
 import io.coordination.time.Scheduler;
@@ -236,7 +235,7 @@ public final class Discovery {
         problem = failure instanceof LinkException
                 ? WITHOUT_LINKS + failure.getMessage()
                 : "This instance finds no new instances until it can use the store again. Its direct links go on. "
-                        + LogText.of(failure.toString());
+                        + failure;
         log.atLevel(isFirst ? Level.WARN : Level.DEBUG).log("{}", problem);
     }
 }

@@ -32,7 +32,7 @@ public final class TlsPeer {
         context.getClientSessionContext().setSessionCacheSize(1);
         context.getServerSessionContext().setSessionCacheSize(1);
         // Not ChaCha20, which FIPS does not allow
-        suites = Stream.of("TLS_AES_256_GCM_SHA384", "TLS_AES_128_GCM_SHA256")
+        suites = Stream.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384")
                 .filter(List.of(context.createSSLEngine().getSupportedCipherSuites())::contains)
                 .toArray(String[]::new);
         if (suites.length == 0) {
@@ -59,7 +59,6 @@ public final class TlsPeer {
     private TlsSession pinnedSession(TlsSession.Side side, String content) throws SSLException {
         SSLParameters parameters = new SSLParameters(suites, new String[] {PROTOCOL});
         parameters.setApplicationProtocols(new String[] {content});
-        parameters.setUseCipherSuitesOrder(true);
         SSLEngine engine = context.createSSLEngine();
         engine.setSSLParameters(parameters);
         return new TlsSession(engine, side, pinned, null);

@@ -1,10 +1,10 @@
 package io.coordination.jdbc;
 
-import io.coordination.runtime.SanitizingLogger;
 import io.coordination.ProcessId;
 import io.coordination.channel.Channel;
 import io.coordination.discovery.Mailbox;
 import io.coordination.lock.SharedWakeUps;
+import io.coordination.runtime.SanitizingLogger;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

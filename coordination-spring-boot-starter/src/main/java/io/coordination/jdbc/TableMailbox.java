@@ -1,7 +1,7 @@
 package io.coordination.jdbc;
 
-import io.coordination.runtime.SanitizingLogger;
 import io.coordination.discovery.Mailbox;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SecureNonces;
 import java.time.Duration;
 import java.util.ArrayList;

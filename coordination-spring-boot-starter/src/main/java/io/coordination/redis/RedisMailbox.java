@@ -1,7 +1,7 @@
 package io.coordination.redis;
 
-import io.coordination.runtime.SanitizingLogger;
 import io.coordination.discovery.Mailbox;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SecureNonces;
 import java.util.List;
 import java.util.function.Consumer;

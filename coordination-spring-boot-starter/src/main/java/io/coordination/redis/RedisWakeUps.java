@@ -1,10 +1,10 @@
 package io.coordination.redis;
 
-import io.coordination.runtime.SanitizingLogger;
 import io.coordination.ProcessId;
 import io.coordination.lock.Resource;
 import io.coordination.lock.SharedWakeUps;
 import io.coordination.lock.WakeUps;
+import io.coordination.runtime.SanitizingLogger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

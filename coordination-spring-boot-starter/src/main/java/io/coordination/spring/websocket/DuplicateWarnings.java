@@ -1,9 +1,8 @@
 package io.coordination.spring.websocket;
 
-import io.coordination.runtime.SanitizingLogger;
 import io.coordination.ProcessId;
-import io.coordination.runtime.LogText;
 import io.coordination.runtime.RunningListener;
+import io.coordination.runtime.SanitizingLogger;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -59,8 +58,8 @@ final class DuplicateWarnings {
                 && isFirstDuplicate(new Cause(listener, message, destination), Optional.ofNullable(sender))) {
             log.warn(
                     "The listener \"{}\" sends to {} on several instances, so browsers get one frame from each of them: coordination.websocket.span-instances forwards every frame. Pass LocalBrowsers.ONLY as the last argument of convertAndSend or convertAndSendToUser. On a durable topic you can set oncePerApplication instead.",
-                    LogText.of(listener),
-                    LogText.of(destination));
+                    listener,
+                    destination);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.coordination.spring.websocket;
 
-import io.coordination.runtime.SanitizingLogger;
 import io.coordination.ProcessId;
 import io.coordination.channel.Body;
 import io.coordination.channel.Channel;
@@ -9,6 +8,7 @@ import io.coordination.channel.Lane;
 import io.coordination.channel.MalformedMessageException;
 import io.coordination.channel.WireReader;
 import io.coordination.channel.WireWriter;
+import io.coordination.runtime.SanitizingLogger;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.HashMap;

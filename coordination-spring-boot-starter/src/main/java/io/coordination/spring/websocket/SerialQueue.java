@@ -1,10 +1,10 @@
 package io.coordination.spring.websocket;
 
-import io.coordination.runtime.SanitizingLogger;
 import io.coordination.ProcessId;
 import io.coordination.channel.Body;
 import io.coordination.channel.Channel;
 import io.coordination.channel.MalformedMessageException;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Workers;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;

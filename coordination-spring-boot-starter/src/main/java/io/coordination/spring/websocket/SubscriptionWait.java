@@ -1,11 +1,11 @@
 package io.coordination.spring.websocket;
 
-import io.coordination.runtime.SanitizingLogger;
 import io.coordination.ProcessId;
 import io.coordination.channel.Channel;
 import io.coordination.channel.Destination;
 import io.coordination.channel.Member;
 import io.coordination.channel.PeerChannel;
+import io.coordination.runtime.SanitizingLogger;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
