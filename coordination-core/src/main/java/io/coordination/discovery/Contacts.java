@@ -3,7 +3,6 @@ package io.coordination.discovery;
 import io.coordination.ProcessId;
 import io.coordination.channel.Contact;
 import io.coordination.channel.Encryption;
-import io.coordination.channel.LinkException;
 import io.coordination.channel.Secret;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.SecureNonces;
@@ -37,17 +36,10 @@ final class Contacts {
     /** Kept, as making a contact takes time. */
     private final Map<Registration, Contact> known = new HashMap<>();
 
-    /** @throws LinkException if this runtime cannot make a key */
-    Contacts(String mailbox, DirectTransport direct, LinkSecurity security) {
+    Contacts(ProcessKey key, String mailbox, DirectTransport direct, LinkSecurity security) {
+        this.key = key;
         this.direct = direct;
         this.security = security;
-        try {
-            key = new ProcessKey();
-        } catch (GeneralSecurityException e) {
-            throw new LinkException(
-                    "This Java runtime has no elliptic curve P-256, which links need. Add the module jdk.crypto.ec.",
-                    e);
-        }
         legacyKeys = security.objectionToLegacy() == null ? LegacyKeys.generate() : Optional.empty();
         String legacyKey = legacyKeys.map(LegacyKeys::publicKey).orElse(Details.NO_KEY);
         ownDetails = new Details(legacyKey, key.fingerprint(), mailbox, direct.addresses()).text();

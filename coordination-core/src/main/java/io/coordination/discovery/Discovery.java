@@ -13,6 +13,9 @@ import io.coordination.runtime.Stepper;
 import io.coordination.time.Alarm;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
+import io.coordination.tls.ProcessKey;
+import java.security.GeneralSecurityException;
+import java.security.ProviderException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -42,14 +45,12 @@ public final class Discovery {
     /** The store arbitrates by its own clock, so the clocks of processes do not matter. */
     private static final Duration ANY_DIFFERENCE = Duration.ofDays(100 * 365);
 
-    private static final String WITHOUT_LINKS =
-            "This instance shares locks, but has no links, and its messages reach no other: ";
-
     private final ProcessId self;
     private final Registry registry;
     private final String id;
     private final DirectTransport direct;
     private final LinkSecurity security;
+    private final ProcessKey key = generateKey();
     private final StoreTransport transport;
     private final Executor workers;
     private final PeerChannel channel;
@@ -82,7 +83,11 @@ public final class Discovery {
         this(self, cluster, registry, mailbox, direct, LinkSecurity.DEFAULT, time, scheduler, workers);
     }
 
-    /** The scheduler has the scale of {@code time}. The workers may block, and need four threads. */
+    /**
+     * The scheduler has the scale of {@code time}. The workers may block, and need four threads.
+     *
+     * @throws LinkException if this runtime cannot make a key for TLS
+     */
     public Discovery(
             ProcessId self,
             String cluster,
@@ -112,6 +117,17 @@ public final class Discovery {
                 readSoon();
             }
         });
+    }
+
+    private static ProcessKey generateKey() {
+        try {
+            return new ProcessKey();
+        } catch (GeneralSecurityException | ProviderException e) {
+            throw new LinkException(
+                    "This Java runtime cannot make a key on the curve P-256, so this copy could link with no other. Add the module"
+                            + " jdk.crypto.ec, or check the security providers. To share only locks, set coordination.peers.enabled=false.",
+                    e);
+        }
     }
 
     /** {@return the channel to the other processes} To be started before {@link #register}. */
@@ -215,7 +231,9 @@ public final class Discovery {
         if (obstacle == null && problem != null) {
             log.info("This instance finds the others again.");
         }
-        problem = obstacle == null ? null : WITHOUT_LINKS + obstacle;
+        problem = obstacle == null
+                ? null
+                : "This instance shares locks, but has no links, and its messages reach no other: " + obstacle;
         if (obstacle != null && tookPart) {
             log.error("{}", problem);
             channel.disconnect(obstacle);
@@ -225,17 +243,15 @@ public final class Discovery {
 
     private Contacts contacts() {
         if (contacts == null) {
-            contacts = new Contacts(id, direct, security);
+            contacts = new Contacts(key, id, direct, security);
         }
         return contacts;
     }
 
     private void failed(RuntimeException failure) {
         boolean isFirst = problem == null;
-        problem = failure instanceof LinkException
-                ? WITHOUT_LINKS + failure.getMessage()
-                : "This instance finds no new instances until it can use the store again. Its direct links go on. "
-                        + failure;
+        problem = "This instance finds no new instances until it can use the store again. Its direct links go on. "
+                + failure;
         log.atLevel(isFirst ? Level.WARN : Level.DEBUG).log("{}", problem);
     }
 }

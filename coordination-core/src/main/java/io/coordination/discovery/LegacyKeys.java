@@ -5,6 +5,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.ProviderException;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
 import java.util.Optional;
@@ -25,7 +26,7 @@ final class LegacyKeys {
         try {
             return Optional.of(
                     new LegacyKeys(KeyPairGenerator.getInstance(ALGORITHM).generateKeyPair()));
-        } catch (GeneralSecurityException missing) {
+        } catch (GeneralSecurityException | ProviderException missing) {
             return Optional.empty();
         }
     }

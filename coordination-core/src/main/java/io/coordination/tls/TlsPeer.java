@@ -59,6 +59,7 @@ public final class TlsPeer {
     private TlsSession pinnedSession(TlsSession.Side side, String content) throws SSLException {
         SSLParameters parameters = new SSLParameters(suites, new String[] {PROTOCOL});
         parameters.setApplicationProtocols(new String[] {content});
+        parameters.setAlgorithmConstraints(new FipsGroups());
         SSLEngine engine = context.createSSLEngine();
         engine.setSSLParameters(parameters);
         return new TlsSession(engine, side, pinned, null);

@@ -14,6 +14,7 @@ import io.coordination.channel.Pipe;
 import io.coordination.channel.Secret;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.SystemTimeSource;
+import io.coordination.tls.ProcessKey;
 import java.net.URI;
 import java.security.KeyFactory;
 import java.security.spec.NamedParameterSpec;
@@ -62,7 +63,7 @@ class ReleasedCopiesTests {
 
     @Test
     void bothCopiesDeriveTheSameSecretFromTheirRegistrations() throws Exception {
-        Contacts contacts = new Contacts(HERE, direct, LinkSecurity.DEFAULT);
+        Contacts contacts = new Contacts(new ProcessKey(), HERE, direct, LinkSecurity.DEFAULT);
         ProcessId other = new ProcessId("box-b", 1);
         String ownKey = contacts.ownDetails.split(" ")[1];
         KeyFactory keys = KeyFactory.getInstance("X25519");

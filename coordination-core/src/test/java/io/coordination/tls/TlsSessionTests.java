@@ -101,6 +101,14 @@ class TlsSessionTests {
     }
 
     @Test
+    void theKeyExchangeUsesACurveThatFipsAllows() throws SSLException {
+        pass(client, server, atServer);
+
+        // The key share in the server's hello: type 51, its length, and the group 23, which is P-256
+        assertThat(copy(server.drain()).array()).containsSequence(0, 51, 0, 69, 0, 23);
+    }
+
+    @Test
     void aCertificateIsValidAndSignedByItsKey() throws GeneralSecurityException {
         KeyPair pair = KeyPairGenerator.getInstance("EC").generateKeyPair();
 

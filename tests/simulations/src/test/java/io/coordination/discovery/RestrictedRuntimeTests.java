@@ -1,0 +1,56 @@
+package io.coordination.discovery;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.Provider;
+import java.security.Security;
+import org.junit.jupiter.api.Test;
+
+/** Runtimes that lack some curves. The JDK remembers which ones there are, so each test needs a process. */
+class RestrictedRuntimeTests {
+
+    @Test
+    void copiesLinkWithoutX25519AsInFipsMode() throws IOException {
+        assertThat(outputWithout("X25519|X448|XDH")).contains("All hear all.");
+    }
+
+    @Test
+    void aCopyWithoutAnyCurveDoesNotStartAndSaysWhy() throws IOException {
+        assertThat(outputWithout(".*")).contains("LinkException", "jdk.crypto.ec", "coordination.peers.enabled=false");
+    }
+
+    private static String outputWithout(String algorithms) throws IOException {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        Process process = new ProcessBuilder(
+                        java,
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        RestrictedRuntimeTests.class.getName(),
+                        algorithms)
+                .redirectErrorStream(true)
+                .start();
+        return new String(process.getInputStream().readAllBytes(), UTF_8);
+    }
+
+    public static void main(String[] missing) {
+        Provider all = Security.getProvider("SunEC");
+        Security.removeProvider(all.getName());
+        // Under the same name, as the JDK's keys look their provider up by it
+        Security.addProvider(new Provider(all.getName(), "1", "fewer curves") {
+            @Override
+            public Provider.Service getService(String type, String algorithm) {
+                return algorithm.matches("(?i)" + missing[0]) ? null : all.getService(type, algorithm);
+            }
+        });
+        SimulatedCopies copies = new SimulatedCopies(1);
+        copies.start("a");
+        copies.start("b");
+        copies.pass(2_000);
+        copies.assertAllHearAll();
+        System.out.println("All hear all.");
+    }
+}
