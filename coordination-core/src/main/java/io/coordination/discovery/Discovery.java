@@ -125,7 +125,7 @@ public final class Discovery {
         } catch (GeneralSecurityException | ProviderException e) {
             throw new LinkException(
                     "This Java runtime cannot make a key on the curve P-256, so this copy could link with no other. Add the module"
-                            + " jdk.crypto.ec, or check the security providers. To share only locks, set coordination.peers.enabled=false.",
+                            + " jdk.crypto.ec, or check the security providers.",
                     e);
         }
     }

@@ -15,7 +15,13 @@ final class CoordinationFailureAnalyzer extends AbstractFailureAnalyzer<Coordina
 
     @Override
     protected @Nullable FailureAnalysis analyze(Throwable failure, CoordinationException cause) {
-        if (cause instanceof LinkException || cause instanceof DataDirectoryException) {
+        if (cause instanceof LinkException) {
+            return new FailureAnalysis(
+                    String.valueOf(cause.getMessage()),
+                    "Correct this as described. With a database or Redis, coordination.peers.enabled=false starts the application"
+                            + " without links. It then shares locks, but no messages.",
+                    cause);
+        } else if (cause instanceof DataDirectoryException) {
             return new FailureAnalysis(String.valueOf(cause.getMessage()), null, cause);
         } else if (cause instanceof SeveralLeaseStoresException) {
             return new FailureAnalysis(

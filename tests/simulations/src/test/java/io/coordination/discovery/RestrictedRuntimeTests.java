@@ -19,7 +19,7 @@ class RestrictedRuntimeTests {
 
     @Test
     void aCopyWithoutAnyCurveDoesNotStartAndSaysWhy() throws IOException {
-        assertThat(outputWithout(".*")).contains("LinkException", "jdk.crypto.ec", "coordination.peers.enabled=false");
+        assertThat(outputWithout(".*")).contains("LinkException", "jdk.crypto.ec");
     }
 
     private static String outputWithout(String algorithms) throws IOException {
