@@ -36,13 +36,11 @@ final class LinkLimits {
     /** Since a discovered process was last heard. */
     static final Duration DISCOVERED_GONE_AFTER = Duration.ofSeconds(8);
 
-    /** A process dials so many discovered nodes at once. A dial that takes longer than {@link #SLOW_DIAL} does not count. */
-    static final int DIALS_AT_ONCE = 3;
-
-    /** Among so few processes all addresses are dialed at once. */
+    /** Among so few processes all addresses are dialed at once. Among more, a process dials one node at a time. */
     static final int MOST_UNPACED = 12;
 
-    static final Duration SLOW_DIAL = Duration.ofSeconds(2);
+    /** A dial that has no answer after this time does not hold up the next one. */
+    static final Duration SLOW_DIAL = Duration.ofSeconds(1);
 
     static final int FRAMES_PER_SECOND = 100_000;
     static final int LANE_BYTES = 4 << 20;

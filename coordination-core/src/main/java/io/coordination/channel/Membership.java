@@ -177,10 +177,12 @@ final class Membership {
         return dialed;
     }
 
+    /** A handshake counts until it ends: it is slow only if one of the ends is short of processor time. */
     private boolean isBusy() {
         return listed == 0
                 && peers.size() > LinkLimits.MOST_UNPACED
-                && recent.keySet().stream().filter(Peer::isDialing).count() >= LinkLimits.DIALS_AT_ONCE;
+                && (recent.keySet().stream().anyMatch(Peer::isDialing)
+                        || peers.values().stream().anyMatch(Peer::isInHandshake));
     }
 
     long due() {

@@ -113,10 +113,19 @@ final class Peer {
         return Math.max(LinkLimits.STORE_AFTER.toNanos(), 5 * headStart);
     }
 
-    /** The routes that would give it a link, or a direct one. */
+    /** The routes that would give it a link, or a direct one. None during a handshake, as a second one would slow both down. */
     Stream<Route> routesToTry() {
+        return isInHandshake()
+                ? Stream.empty()
+                : routes.stream()
+                        .filter(route ->
+                                !route.isDialing && (link == null || isThroughStore() && !route.isThroughStore()));
+    }
+
+    /** Whether a direct address has answered, and the link is not up yet. */
+    boolean isInHandshake() {
         return routes.stream()
-                .filter(route -> !route.isDialing && (link == null || isThroughStore() && !route.isThroughStore()));
+                .anyMatch(route -> route.isDialing && !route.isThroughStore() && route.awaitsProof.getAsBoolean());
     }
 
     boolean isDialing() {

@@ -213,6 +213,9 @@ public final class PeerChannel implements Channel, AutoCloseable {
                 (discovers() ? own.towardsDiscovered(this::contactOf, route) : own)
                         .withReceivers(List.copyOf(receivers.keySet())),
                 time);
+        if (route != null) {
+            route.awaitsProof = () -> !link.remote.isEmpty() && link.process == null;
+        }
         links.add(link);
         wake(link.due());
         return link;

@@ -4,6 +4,7 @@ import io.coordination.ProcessId;
 import io.coordination.time.Moment;
 import java.net.URI;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** One address of another node, and when it is dialed next. */
@@ -28,6 +29,9 @@ final class Route {
     /** Why the last attempt has failed; null if it has not. */
     @Nullable
     String problem;
+
+    /** Whether the latest attempt has a pipe, but no link yet. */
+    volatile BooleanSupplier awaitsProof = () -> false;
 
     boolean isDialing;
     long dialAt;
