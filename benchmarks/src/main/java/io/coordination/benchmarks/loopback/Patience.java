@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 /** Waits for something that comes soon. */
 public final class Patience {
 
-    private static final Duration MOST = Duration.ofSeconds(120);
+    private static final Duration MOST = Duration.ofSeconds(60);
 
     private Patience() {}
 

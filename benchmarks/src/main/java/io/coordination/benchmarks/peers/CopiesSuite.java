@@ -28,6 +28,7 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 /** Measures how copies find each other, and their messages through the store. */
 public final class CopiesSuite {
     private static final int MANY = 50;
+    private static final double GIVE_UP_SECONDS = 60;
     private static final int IDLE_SECONDS = 25;
     private static final int PER_SECOND = 1_000;
     private static final int FLOOD = 20_000;
@@ -40,7 +41,7 @@ public final class CopiesSuite {
         Quiet.please();
         Page page = new Page("Identical copies");
         page.paragraph(
-                "All copies are in one JVM, without Spring, each with connections of its own to a server on this machine. Each figure is of one trial, but 50 copies start three times: the first time their code is not compiled yet. Messages have 100 bytes.");
+                "All copies are in one JVM, without Spring, each with connections of its own to a server on this machine. Each figure is of one trial, but 50 copies start three times: the first time their code is not compiled yet. A start that is not finished after 60 s is given up, and counts as 60 s. Their 1,225 TLS handshakes share the cores of this machine. Messages have 100 bytes.");
         try (Database postgres = Database.postgres()) {
             new ResourceDatabasePopulator(new ClassPathResource(LockTable.SCRIPT)).execute(postgres.pool());
             measure("PostgreSQL", self -> Copy.Access.of(postgres, self));
@@ -112,12 +113,17 @@ public final class CopiesSuite {
 
     private void many(String setting, Supplier<Copy> next) throws InterruptedException {
         List<Double> times = new ArrayList<>();
-        for (int round = 0; round < 3; round++) {
+        for (int round = 0; round < 3 && !times.contains(GIVE_UP_SECONDS); round++) {
             closeAll();
             List<Copy> all = Stream.generate(next).limit(MANY).toList();
-            times.add(seconds(
-                    () -> all.forEach(Copy::start),
-                    copy -> copy.members(member -> member.linked() != null && member.detour() == null) == MANY - 1));
+            try {
+                times.add(seconds(
+                        () -> all.forEach(Copy::start),
+                        copy -> copy.members(member -> member.linked() != null && member.detour() == null)
+                                == MANY - 1));
+            } catch (IllegalStateException notInTime) {
+                times.add(GIVE_UP_SECONDS);
+            }
         }
         goals.atMost(
                 setting + "seconds until 50 copies that start at once are all linked directly", 10, Spread.of(times));
