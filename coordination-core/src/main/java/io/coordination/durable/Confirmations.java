@@ -2,6 +2,7 @@ package io.coordination.durable;
 
 import io.coordination.causal.MessageId;
 import io.coordination.causal.NotConfirmedException;
+import io.coordination.runtime.SerialTask;
 import io.coordination.time.Scheduler.Scheduled;
 import java.time.Duration;
 import java.util.HashMap;
@@ -33,7 +34,8 @@ final class Confirmations {
     Confirmations(DurableContext context, Executor executor) {
         this.context = context;
         this.executor = executor;
-        this.task = new SerialTask("The confirmation of durable messages", this::check, executor, context);
+        this.task = new SerialTask(
+                "The confirmation of durable messages", this::check, executor, context.time(), context.scheduler());
     }
 
     /** Fails with {@link NotConfirmedException} after the timeout. */

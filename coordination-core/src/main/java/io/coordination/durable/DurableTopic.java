@@ -4,6 +4,7 @@ import io.coordination.causal.Subscriber;
 import io.coordination.durable.Cursor.Kind;
 import io.coordination.durable.Cursors.Changes;
 import io.coordination.durable.Retention.Registration;
+import io.coordination.runtime.SerialTask;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -42,8 +43,14 @@ final class DurableTopic {
         this.store = context.store();
         this.node = context.self().nodeId();
         this.links = links;
-        sequencing = new SerialTask("The topic \"" + name + "\"", this::sequence, executor, context);
-        deleting = new SerialTask("The cleanup of the topic \"" + name + "\"", this::delete, executor, context);
+        sequencing = new SerialTask(
+                "The topic \"" + name + "\"", this::sequence, executor, context.time(), context.scheduler());
+        deleting = new SerialTask(
+                "The cleanup of the topic \"" + name + "\"",
+                this::delete,
+                executor,
+                context.time(),
+                context.scheduler());
     }
 
     /** Messages wait for their positions. Does not block. */

@@ -10,6 +10,7 @@ import io.coordination.causal.MessageObserver.MessagesSkipped;
 import io.coordination.causal.MessagesStatus.SubscriberProgress;
 import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.VectorClock;
+import io.coordination.runtime.SerialTask;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -58,7 +59,11 @@ final class InstanceListener<T> implements LogListener {
         this.calls = calls;
         this.context = calls.context;
         this.task = new SerialTask(
-                "The listener \"" + calls.name.name() + "\"", this::handleAll, context.handlers(), context);
+                "The listener \"" + calls.name.name() + "\"",
+                this::handleAll,
+                context.handlers(),
+                context.time(),
+                context.scheduler());
     }
 
     @Override

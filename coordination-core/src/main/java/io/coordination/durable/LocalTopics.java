@@ -2,6 +2,7 @@ package io.coordination.durable;
 
 import io.coordination.channel.Channel;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
 import java.time.Duration;
 import java.util.HashMap;
@@ -51,7 +52,8 @@ final class LocalTopics {
         this.context = context;
         this.links = new LogLinks(channel);
         this.confirmations = new Confirmations(context, executor);
-        this.looking = new SerialTask("The heartbeat of durable topics", this::look, executor, context);
+        this.looking = new SerialTask(
+                "The heartbeat of durable topics", this::look, executor, context.time(), context.scheduler());
         this.steadySince = context.time().nanos();
         this.lookedAt = steadySince;
         topics.forEach(topic -> byName.put(topic, new DurableTopic(topic, context, links, executor)));

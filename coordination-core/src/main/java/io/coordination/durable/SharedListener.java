@@ -7,6 +7,7 @@ import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.VectorClock;
 import io.coordination.durable.Dispatcher.Call;
 import io.coordination.durable.Dispatcher.Outcome;
+import io.coordination.runtime.Outage;
 import io.coordination.runtime.Stepper;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;

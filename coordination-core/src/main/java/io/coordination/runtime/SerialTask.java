@@ -1,19 +1,22 @@
-package io.coordination.durable;
+package io.coordination.runtime;
 
 import io.coordination.time.Alarm;
+import io.coordination.time.Scheduler;
+import io.coordination.time.TimeSource;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a task after each request, never twice at once. Requests during a run share the next one. A run that fails is repeated. */
-final class SerialTask {
+public final class SerialTask {
 
     private static final Duration RETRY_AFTER = Duration.ofMillis(250);
 
     private final Runnable task;
     private final Executor executor;
-    private final DurableContext context;
+    private final TimeSource time;
+    private final Scheduler scheduler;
     private final Outage outage;
 
     private CompletableFuture<@Nullable Void> stopped = new CompletableFuture<>();
@@ -22,15 +25,17 @@ final class SerialTask {
     private boolean isStopped;
     private long timerAt = Alarm.NEVER;
 
-    SerialTask(String name, Runnable task, Executor executor, DurableContext context) {
+    /** @param name the subject of a sentence in the log */
+    public SerialTask(String name, Runnable task, Executor executor, TimeSource time, Scheduler scheduler) {
         this.task = task;
         this.executor = executor;
-        this.context = context;
+        this.time = time;
+        this.scheduler = scheduler;
         this.outage = new Outage(name);
     }
 
     /** Does not block. */
-    void request() {
+    public void request() {
         synchronized (this) {
             isRequested = true;
             if (isRunning || isStopped) {
@@ -49,15 +54,15 @@ final class SerialTask {
     }
 
     /** Requests a run after this time, unless an earlier one is planned. */
-    void requestAfter(Duration pause) {
-        long at = context.time().nanos() + pause.toNanos();
+    public void requestAfter(Duration pause) {
+        long at = time.nanos() + pause.toNanos();
         synchronized (this) {
             if (isStopped || timerAt <= at) {
                 return;
             }
             timerAt = at;
         }
-        Object unused = context.scheduler().at(at, () -> ring(at));
+        Object unused = scheduler.at(at, () -> ring(at));
     }
 
     private void ring(long at) {
@@ -91,18 +96,18 @@ final class SerialTask {
     }
 
     private void failed(Throwable failure) {
-        outage.failed(failure, context.time().nanos());
+        outage.failed(failure, time.nanos());
         requestAfter(RETRY_AFTER);
     }
 
-    boolean isStopped() {
+    public boolean isStopped() {
         synchronized (this) {
             return isStopped;
         }
     }
 
     /** Begins no more runs, until {@link #resume}. Completes when the present one has ended. */
-    CompletableFuture<@Nullable Void> stop() {
+    public CompletableFuture<@Nullable Void> stop() {
         CompletableFuture<@Nullable Void> end;
         synchronized (this) {
             isStopped = true;
@@ -113,7 +118,7 @@ final class SerialTask {
     }
 
     /** Takes requests again. */
-    void resume() {
+    public void resume() {
         synchronized (this) {
             isStopped = false;
             stopped = new CompletableFuture<>();
