@@ -359,6 +359,8 @@
                                 <exclude>${hidden.types}</exclude>
                                 <!-- An attribute with a default breaks no program, but is reported as an abstract method -->
                                 <exclude>io.coordination.annotation.WithLock#permits()</exclude>
+                                <exclude>io.coordination.annotation.AtomicOperation#durable()</exclude>
+                                <exclude>io.coordination.annotation.AtomicOperation#formerNames()</exclude>
                                 <exclude>io.coordination.annotation.CausalListener#oncePerApplication()</exclude>
                                 <exclude>io.coordination.annotation.CausalListener#key()</exclude>
                                 <!-- Of no use without an internal type -->

@@ -168,4 +168,8 @@ final class Grant implements Outcome {
     private long holdSince() {
         return changed == null ? grantedAt.nanos() : changed.since;
     }
+
+    boolean hasOneHandle() {
+        return handles == 1;
+    }
 }

@@ -27,6 +27,10 @@ public final class LockManagerBuilder {
     private @Nullable LeaseStore givenStore;
     final List<LockObserver> observers = new ArrayList<>();
     final List<LockedWorkListener> workListeners = new ArrayList<>();
+
+    @Nullable
+    LeaseGuard guard;
+
     TimeSource timeSource = new SystemTimeSource();
     Executor executor = Callbacks.defaultExecutor();
     UnaryOperator<Runnable> decorator = UnaryOperator.identity();
@@ -116,6 +120,12 @@ public final class LockManagerBuilder {
     /** Adds one listener that prepares a thread for its work under a lease; may be called several times. */
     public LockManagerBuilder workListener(LockedWorkListener value) {
         workListeners.add(Objects.requireNonNull(value, "workListener"));
+        return this;
+    }
+
+    /** Checks each new lease before its caller gets it. */
+    public LockManagerBuilder guard(LeaseGuard value) {
+        guard = Objects.requireNonNull(value, "guard");
         return this;
     }
 

@@ -46,6 +46,7 @@ final class StripedLockManager implements DistributedLockManager {
     final BlockedHolders blockedHolders;
     private final PermitQueues permits;
     private final LockStatuses statuses;
+    private final GuardedLeases guarded;
     private final LeaseHandle.Manager forHandles;
     private final Stripe.Step<LockOptions, Waiter> want = this::want;
     private final ThreadLocal<@Nullable Holder> holders = new ThreadLocal<>();
@@ -59,6 +60,7 @@ final class StripedLockManager implements DistributedLockManager {
         this.named = from.namedOptions;
         this.longestLease = store.longestLease();
         this.tickets = tickets;
+        this.guarded = new GuardedLeases(from.guard);
         Scheduler scheduler = from.scheduler != null ? from.scheduler : new SystemScheduler(time);
         this.ownScheduler = from.scheduler != null ? null : scheduler;
         this.census = new Census(from.maximumWaiting, from.maximumResources);
@@ -121,10 +123,11 @@ final class StripedLockManager implements DistributedLockManager {
         return lease;
     }
 
-    private static Lease readyForWork(Lease lease) {
+    private Lease readyForWork(Lease lease) throws InterruptedException {
         try {
+            guarded.await(lease);
             return prepareThreadFor(lease);
-        } catch (RuntimeException | Error failed) {
+        } catch (InterruptedException | RuntimeException | Error failed) {
             lease.closeAndWait();
             throw failed;
         }
@@ -342,10 +345,7 @@ final class StripedLockManager implements DistributedLockManager {
 
     private void settle(Waiter waiter, CompletableFuture<Lease> result) {
         try {
-            Lease lease = lease(waiter, waiter.join());
-            if (!result.complete(lease)) {
-                lease.close();
-            }
+            guarded.complete(result, lease(waiter, waiter.join()));
         } catch (LockNotAcquiredException refused) {
             result.completeExceptionally(refused);
         }

@@ -1,6 +1,7 @@
 package io.coordination.operation;
 
 import io.coordination.lock.LeaseLostException;
+import io.coordination.operation.OperationInterceptor.Result;
 import io.coordination.runtime.EffectQueue;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.time.Scheduler;
@@ -10,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,16 +57,20 @@ final class CallRunner {
         }
     }
 
-    private void goOnElsewhere(OperationCall<?> call, Step step) {
+    private void goOnElsewhere(OperationCall<?> call, Supplier<@Nullable Step> step) {
         try {
-            workers.execute(() -> runAll(call, step));
+            workers.execute(() -> runAll(call, step.get()));
         } catch (RuntimeException | Error refused) {
             log.warn(
                     "The workers of {} take nothing: an operation goes on where it is",
                     lifecycle.turns.book.rules.executor(),
                     refused);
-            runAll(call, step);
+            runAll(call, step.get());
         }
+    }
+
+    void awaitNested(OperationCall<?> call) {
+        steps.awaitUninterruptibly(() -> !call.hasNested(other -> !other.awaitsTransaction));
     }
 
     /** On a worker: this operation, and those whose turn comes after it. */
@@ -85,9 +91,6 @@ final class CallRunner {
         call.next = null;
         return first;
     }
-
-    private record StageEnd(
-            @Nullable Object value, @Nullable Throwable failure) {}
 
     /** One operation on one thread. Methods return the next step for this thread; null if there is none. */
     private final class Drive {
@@ -121,7 +124,7 @@ final class CallRunner {
                 return undo((OperationCall<?>) undo.undoes(), undo.context());
             }
             if (step instanceof Step.AwaitNested) {
-                awaitNested();
+                awaitNested(call);
                 return report((now, after) -> lifecycle.nestedLeft(call, now, after));
             }
             return step instanceof Step.Done ? done() : null;
@@ -155,13 +158,13 @@ final class CallRunner {
 
         /** The second one goes on: this thread after it has added its callback, or the thread that completes the stage. */
         private @Nullable Step follow(int attempt, CompletionStage<?> stage) {
-            AtomicReference<@Nullable StageEnd> end = new AtomicReference<>();
+            AtomicReference<@Nullable Result> end = new AtomicReference<>();
             AtomicBoolean isSecond = new AtomicBoolean();
             try {
                 stage.whenComplete((value, failure) -> {
-                    StageEnd mine = new StageEnd(value, failure);
+                    Result mine = new Result(value, failure);
                     if (end.compareAndSet(null, mine) && isSecond.getAndSet(true)) {
-                        Object unused = elsewhere(new Drive(call, false).completed(attempt, mine));
+                        new Drive(call, false).completedLater(attempt, mine);
                     }
                 });
             } catch (RuntimeException | Error unfit) {
@@ -170,7 +173,16 @@ final class CallRunner {
             return isSecond.getAndSet(true) ? completed(attempt, Objects.requireNonNull(end.get())) : null;
         }
 
-        private @Nullable Step completed(int attempt, StageEnd end) {
+        /** On the thread that has completed the stage, which must not wait for an interceptor. */
+        private void completedLater(int attempt, Result end) {
+            if (call.interceptor == null) {
+                Object unused = elsewhere(completed(attempt, end));
+            } else {
+                goOnElsewhere(call, () -> completed(attempt, end));
+            }
+        }
+
+        private @Nullable Step completed(int attempt, Result end) {
             Throwable wrapper = end.failure();
             Throwable cause = wrapper instanceof CompletionException ? wrapper.getCause() : null;
             Throwable failure = cause == null ? wrapper : cause;
@@ -183,8 +195,11 @@ final class CallRunner {
 
         private @Nullable Step bodyLeft(
                 int attempt, boolean reached, @Nullable Object value, @Nullable Throwable thrown) {
-            return unlessCallerIsFree(
-                    report((now, after) -> lifecycle.bodyLeft(call, attempt, reached, value, thrown, now, after)));
+            OperationInterceptor interceptor = call.interceptor;
+            Result left = new Result(value, thrown);
+            Result end = interceptor == null ? left : interceptor.afterBody(left);
+            return unlessCallerIsFree(report((now, after) ->
+                    lifecycle.bodyLeft(call, attempt, reached, end.value(), end.failure(), now, after)));
         }
 
         /** A caller that has been told of a cancellation has its thread back: the rest is done elsewhere. */
@@ -195,7 +210,7 @@ final class CallRunner {
 
         private @Nullable Step elsewhere(@Nullable Step following) {
             if (following != null && !(following instanceof Step.Nothing)) {
-                goOnElsewhere(call, following);
+                goOnElsewhere(call, () -> following);
             }
             return null;
         }
@@ -216,10 +231,6 @@ final class CallRunner {
             return report((now, after) -> lifecycle.pauseOver(call, now, after));
         }
 
-        private void awaitNested() {
-            steps.awaitUninterruptibly(() -> !call.hasNested(other -> !other.awaitsTransaction));
-        }
-
         private @Nullable Step undo(OperationCall<?> undoes, RollbackContext context) {
             UserCode code = new UserCode(threads, call);
             Rollback rollback = undoes.operation.rollback();
@@ -231,25 +242,26 @@ final class CallRunner {
                         return call;
                     });
                 }
-                awaitNested();
+                awaitNested(call);
             }
             return report((now, after) -> lifecycle.undone(call, undoes, code.thrown, code.reached, now, after));
         }
 
-        /** Reports to the state machine. If all is done and no lease is to be given back, the turn passes on at once. */
+        /** Reports to the state machine. If all is done, and no lease or interceptor is left, the turn passes on at once. */
         private @Nullable Step report(StepLock.Action<Step> event) {
             boolean hasLeases = call.hasLeases();
+            boolean endsAtOnce = !hasLeases && call.interceptor == null;
             AfterStep after = new AfterStep(steps.targets, false);
             Step following = steps.step(
                     (now, out) -> {
                         Step next = event.run(now, out);
-                        if (next instanceof Step.Done && !hasLeases) {
+                        if (next instanceof Step.Done && endsAtOnce) {
                             lifecycle.end(call, now, out);
                         }
                         return next;
                     },
                     after);
-            if (following instanceof Step.Done && !hasLeases) {
+            if (following instanceof Step.Done && endsAtOnce) {
                 return over(after);
             }
             after.run();
@@ -261,6 +273,10 @@ final class CallRunner {
         }
 
         private @Nullable Step done() {
+            OperationInterceptor interceptor = call.interceptor;
+            if (interceptor != null) {
+                interceptor.ended();
+            }
             giveBackLeases();
             AfterStep after = new AfterStep(steps.targets, false);
             steps.step(

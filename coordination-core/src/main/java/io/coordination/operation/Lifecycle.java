@@ -56,7 +56,7 @@ final class Lifecycle {
         Run around = outer.begun();
         outer.nested = Turn.with(outer.nested, turn);
         outer.blockedBy(new Wait.OnTurn(turn));
-        turn.isForRollback = !around.isBodyInside();
+        turn.isForRollback = !around.isBodyInside() || outer.isRollback;
         begin(turn, turn.isForRollback ? Alarm.NEVER : around.bodyBy, now, out);
         return new Admission.Entered();
     }
@@ -291,7 +291,7 @@ final class Lifecycle {
     private static void endNested(Turn turn, Run run, Turn outer) {
         Run around = outer.begun();
         outer.nested = Turn.without(outer.nested, turn);
-        if (run.hasSucceeded() && (around.isBodyInside() || around.awaitsTransaction())) {
+        if (run.hasSucceeded() && !outer.isRollback && (around.isBodyInside() || around.awaitsTransaction())) {
             around.adopt(run);
         }
     }

@@ -39,6 +39,7 @@ public final class Operation<T extends @Nullable Object> {
     private final @Nullable Rollback rollback;
     private final @Nullable LockSet lock;
     private final @Nullable UnaryOperator<OperationOptions> changes;
+    private final OperationInterceptor.@Nullable Factory interceptor;
 
     private Operation(
             String name,
@@ -49,7 +50,8 @@ public final class Operation<T extends @Nullable Object> {
             List<Dependency> dependencies,
             @Nullable Rollback rollback,
             @Nullable LockSet lock,
-            @Nullable UnaryOperator<OperationOptions> changes) {
+            @Nullable UnaryOperator<OperationOptions> changes,
+            OperationInterceptor.@Nullable Factory interceptor) {
         this.name = name;
         this.body = body;
         this.isAsync = isAsync;
@@ -59,6 +61,7 @@ public final class Operation<T extends @Nullable Object> {
         this.rollback = rollback;
         this.lock = lock;
         this.changes = changes;
+        this.interceptor = interceptor;
     }
 
     /**
@@ -94,19 +97,19 @@ public final class Operation<T extends @Nullable Object> {
 
     private static <T extends @Nullable Object> Operation<T> of(String name, OperationBody<?> body, boolean isAsync) {
         requireValid("The name of an operation", name);
-        return new Operation<>(name, body, isAsync, null, null, List.of(), null, null, null);
+        return new Operation<>(name, body, isAsync, null, null, List.of(), null, null, null, null);
     }
 
     /** Gives it an id, not blank, by which others depend on it until it is over. Else it gets an id of its own. */
     public Operation<T> withId(String value) {
         requireValid("The id of an operation", value);
-        return new Operation<>(name, body, isAsync, value, key, dependencies, rollback, lock, changes);
+        return new Operation<>(name, body, isAsync, value, key, dependencies, rollback, lock, changes, interceptor);
     }
 
     /** Gives it a key, not blank. Operations of one key never overlap, whatever else runs at the same time. */
     public Operation<T> withKey(String value) {
         requireValid("The key of an operation", value);
-        return new Operation<>(name, body, isAsync, id, value, dependencies, rollback, lock, changes);
+        return new Operation<>(name, body, isAsync, id, value, dependencies, rollback, lock, changes, interceptor);
     }
 
     /** Adds operations that have to succeed first, by their ids. */
@@ -129,13 +132,22 @@ public final class Operation<T extends @Nullable Object> {
             throw new IllegalArgumentException("An operation depends on at most " + MOST_DEPENDENCIES + " others, but "
                     + name + " on " + all.size() + ". Let it depend on one that depends on some of them.");
         }
-        return new Operation<>(name, body, isAsync, id, key, List.copyOf(all), rollback, lock, changes);
+        return new Operation<>(name, body, isAsync, id, key, List.copyOf(all), rollback, lock, changes, interceptor);
     }
 
     /** Says how it is undone if it fails, is cancelled or takes too long after it began. */
     public Operation<T> withRollback(Rollback value) {
         return new Operation<>(
-                name, body, isAsync, id, key, dependencies, Objects.requireNonNull(value, "rollback"), lock, changes);
+                name,
+                body,
+                isAsync,
+                id,
+                key,
+                dependencies,
+                Objects.requireNonNull(value, "rollback"),
+                lock,
+                changes,
+                interceptor);
     }
 
     /** Has it hold a lease while it runs and while it is rolled back: acquired when the turn comes. */
@@ -146,7 +158,16 @@ public final class Operation<T extends @Nullable Object> {
     /** As {@link #withLock} for several resources, which are acquired all or none. Both methods replace earlier locks. */
     public Operation<T> withLocks(LockSet value) {
         return new Operation<>(
-                name, body, isAsync, id, key, dependencies, rollback, Objects.requireNonNull(value, "locks"), changes);
+                name,
+                body,
+                isAsync,
+                id,
+                key,
+                dependencies,
+                rollback,
+                Objects.requireNonNull(value, "locks"),
+                changes,
+                interceptor);
     }
 
     /** {@return this operation with another priority} */
@@ -164,7 +185,12 @@ public final class Operation<T extends @Nullable Object> {
         Objects.requireNonNull(change.apply(OperationOptions.defaults()), "options");
         UnaryOperator<OperationOptions> before = changes;
         UnaryOperator<OperationOptions> all = before == null ? change : options -> change.apply(before.apply(options));
-        return new Operation<>(name, body, isAsync, id, key, dependencies, rollback, lock, all);
+        return new Operation<>(name, body, isAsync, id, key, dependencies, rollback, lock, all, interceptor);
+    }
+
+    /** Lets an interceptor take part in each call. Not for applications. */
+    public Operation<T> withInterceptor(OperationInterceptor.Factory value) {
+        return new Operation<>(name, body, isAsync, id, key, dependencies, rollback, lock, changes, value);
     }
 
     /** {@return what kind of operation it is} */
@@ -209,7 +235,16 @@ public final class Operation<T extends @Nullable Object> {
 
     @Nullable
     LockSet lock() {
-        return lock;
+        return lock == null || interceptor == null ? lock : lock.withOptions(interceptor::lockOptions);
+    }
+
+    OperationInterceptor.@Nullable Factory interceptor() {
+        return interceptor;
+    }
+
+    /** Whether a call may have the result of another one with its id. */
+    boolean mayJoin(Operation<?> other) {
+        return interceptor == null || other.interceptor != null && interceptor.mayJoin(other.interceptor);
     }
 
     /** Checks an id, a name or a key. */

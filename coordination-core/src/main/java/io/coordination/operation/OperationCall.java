@@ -39,6 +39,9 @@ final class OperationCall<T extends @Nullable Object> extends Turn
         <R extends @Nullable Object> OperationHandle<R> nest(Operation<R> operation, OperationCall<?> outer)
                 throws InterruptedException;
 
+        /** As {@link InterceptedCall#beginCommit}. */
+        boolean beginCommit(OperationCall<?> call);
+
         /** The id of an operation that is over has become known: others may depend on it. */
         void remember(Turn over, OperationOutcome outcome);
     }
@@ -78,6 +81,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     /** Why the body is to leave. Written under the lock of the executor. */
     volatile @Nullable Throwable cancellation;
 
+    volatile @Nullable OperationInterceptor interceptor;
     volatile @Nullable RunningBody inside;
     volatile @Nullable RunningBody undoing;
     volatile @Nullable String thread;
@@ -187,6 +191,12 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     @Override
     public int attempt() {
         return owner.locked(() -> begun().attempt);
+    }
+
+    @Override
+    public String attemptId() {
+        OperationInterceptor own = interceptor;
+        return own == null || operation.interceptor() == null ? id() : own.attemptId();
     }
 
     @Override

@@ -21,6 +21,15 @@ public interface OperationContext {
     /** {@return the number of the attempt, 1 for the first one} */
     int attempt();
 
+    /**
+     * {@return an id that this call and its rollback share} Pass it to a remote system as the key of the work. For a durable operation it is unique
+     * among all instances: a later call with the same {@link #id()} has another one, and retries within one call have the same. For other
+     * operations it is the {@link #id()}.
+     */
+    default String attemptId() {
+        return id();
+    }
+
     /** {@return whether the body is to end: its time is up, it was cancelled, or its lease is lost} Once true it stays true. */
     boolean isCancelled();
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param result what the body returned, where it succeeded; also when it did so too late
  * @param attempt 1 for the first
  * @param lease the lease under which the rollback runs, where the operation has a lock; valid when the rollback begins
+ * @param attemptId as {@link OperationContext#attemptId()} of the body
  */
 public record RollbackContext(
         String id,
@@ -21,10 +22,24 @@ public record RollbackContext(
         @Nullable Throwable cause,
         @Nullable Object result,
         int attempt,
-        @Nullable Lease lease) {
+        @Nullable Lease lease,
+        String attemptId) {
+
+    /** For an operation that is not durable, whose attempt id is its id. */
+    public RollbackContext(
+            String id,
+            String name,
+            Reason reason,
+            BodyOutcome body,
+            @Nullable Throwable cause,
+            @Nullable Object result,
+            int attempt,
+            @Nullable Lease lease) {
+        this(id, name, reason, body, cause, result, attempt, lease, id);
+    }
 
     RollbackContext under(Lease held) {
-        return new RollbackContext(id, name, reason, body, cause, result, attempt, held);
+        return new RollbackContext(id, name, reason, body, cause, result, attempt, held, attemptId);
     }
 
     /** Why an operation is rolled back. */

@@ -62,6 +62,9 @@ final class Run {
     /** When the body or rollback that was told to stop counts as abandoned. */
     private long leaveBy = Alarm.NEVER;
 
+    /** The attempt is writing its success to a journal, which then decides the outcome. */
+    private boolean isCommitting;
+
     private boolean abandoned;
     private boolean isInTransaction;
     private boolean hasLease;
@@ -96,6 +99,7 @@ final class Run {
             return new Step.Nothing();
         }
         leftAt = now;
+        isCommitting = false;
         bodyFailure = thrown;
         result = returned;
         if (reached) {
@@ -258,9 +262,19 @@ final class Run {
         return new Step.Done();
     }
 
+    /** Leaves the outcome to the running attempt; false if it has been decided already. */
+    boolean beginCommit() {
+        isCommitting = outcome == null;
+        return isCommitting;
+    }
+
+    private boolean isUndecided() {
+        return outcome == null && !isCommitting;
+    }
+
     /** Decides the outcome; false if it has been decided already. */
     boolean cancel(OperationOutcome how, Throwable why, long now) {
-        if (outcome != null || at == At.END) {
+        if (!isUndecided() || at == At.END) {
             return false;
         }
         outcome = how;
@@ -270,7 +284,7 @@ final class Run {
     }
 
     List<Due> tick(long now) {
-        if (outcome == null && now >= bodyBy && at != At.END) {
+        if (isUndecided() && now >= bodyBy && at != At.END) {
             Duration ran = Duration.ofNanos(now - begunAt);
             cancel(
                     OperationOutcome.TIMED_OUT,
@@ -297,7 +311,7 @@ final class Run {
         if (at == At.END) {
             return Alarm.NEVER;
         }
-        long next = outcome == null ? bodyBy : Alarm.NEVER;
+        long next = isUndecided() ? bodyBy : Alarm.NEVER;
         if (at == At.UNDO) {
             next = Math.min(next, undoing.stopAt());
         }

@@ -75,7 +75,8 @@ record Submission(
     @Nullable
     OperationCall<?> joined(OperationCall<?> call) {
         boolean joins = call.options.whenDuplicate() == WhenDuplicate.JOIN && !steps.shutDown.refuses;
-        return joins ? (OperationCall<?>) steps.lifecycle.turns.book.find(call.id) : null;
+        Turn other = joins ? steps.lifecycle.turns.book.find(call.id) : null;
+        return other != null && call.operation.mayJoin(other.operation) ? (OperationCall<?>) other : null;
     }
 
     private Admission enterOrWait(
@@ -150,8 +151,10 @@ record Submission(
                 "the queue of " + executor + " is full: " + size(rules)
                         + ". Submit it again later, enlarge the queue, or set when-full to wait.";
             case DUPLICATE ->
-                "an operation of this id is not over yet. Use another id, or say with whenDuplicate"
-                        + " that this one joins or replaces that one.";
+                refused.turn().options.whenDuplicate() == WhenDuplicate.JOIN
+                        ? "an operation of this id is running with other arguments. Use another id."
+                        : "an operation of this id is not over yet. Use another id, or say with whenDuplicate"
+                                + " that this one joins or replaces that one.";
             case CYCLE -> "it would depend on itself: " + DependencyOrder.inWords(refused.path()) + ".";
             case UNKNOWN_DEPENDENCY ->
                 "it depends on " + refused.path().get(1)

@@ -79,6 +79,9 @@ class Turn {
     List<Turn> nested = List.of();
     /** A rollback of the outer operation has started it: the cancellation of the outer body does not concern it. */
     boolean isForRollback;
+
+    /** Its body undoes an operation of another process. */
+    boolean isRollback;
     /** The waits that block its thread. */
     List<Wait> waits = List.of();
 

@@ -319,6 +319,12 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     }
 
     @Override
+    public boolean beginCommit(OperationCall<?> call) {
+        runner.awaitNested(call);
+        return locked(() -> call.begun().beginCommit());
+    }
+
+    @Override
     public void remember(Turn over, OperationOutcome outcome) {
         lifecycle.turns.book.remember(over, new Ending(outcome, null, now().nanos()));
     }

@@ -62,7 +62,9 @@ final class Undoing {
 
     void end(@Nullable Throwable thrown, long now) {
         if (turn().operation.rollback() != null) {
-            reports = Turn.with(reports, report(ran, isStopped, thrown, thrown == null ? null : again(), now));
+            // The journal of an intercepted operation repeats the rollback, and knows whether it may
+            boolean mayRepeat = thrown != null && turn().operation.interceptor() == null;
+            reports = Turn.with(reports, report(ran, isStopped, thrown, mayRepeat ? again() : null, now));
         }
     }
 

@@ -6,6 +6,7 @@ import io.coordination.lock.LeaseLostException;
 import io.coordination.operation.OperationSurroundings.Scope;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.RunningBody;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -75,6 +76,11 @@ final class UserCode {
     }
 
     private @Nullable Object run() throws Exception {
+        OperationInterceptor interceptor = interceptor();
+        OperationInterceptor.Result instead = interceptor == null ? null : interceptor.beforeBody();
+        if (instead != null) {
+            return call.operation.isAsync() ? CompletableFuture.completedFuture(instead.value()) : instead.value();
+        }
         reached = true;
         Object result = call.operation.run(call);
         if (result == null && call.operation.isAsync()) {
@@ -84,8 +90,23 @@ final class UserCode {
         return result;
     }
 
+    private @Nullable OperationInterceptor interceptor() {
+        OperationInterceptor.Factory factory = call.operation.interceptor();
+        if (factory != null && call.interceptor == null) {
+            call.interceptor = factory.create(new InterceptedCall(call));
+        } else if (factory == null && call.outer instanceof OperationCall<?> outer && !call.isForRollback) {
+            OperationInterceptor around = outer.interceptor;
+            if (around != null && call.operation.rollback() != null) {
+                around.nested(call.name());
+            }
+        }
+        return call.interceptor;
+    }
+
     /** Runs a rollback. The cause that ended the body does not interrupt it. */
-    void runRollback(OperationCall<?> undoes, Rollback rollback, RollbackContext context) {
+    void runRollback(OperationCall<?> undoes, Rollback own, RollbackContext context) {
+        OperationInterceptor interceptor = undoes.interceptor;
+        Rollback rollback = interceptor == null ? own : given -> interceptor.undo(own, given);
         InterruptibleThread shield = interruptible();
         shield.shield();
         RunningBody inside = new RunningBody();

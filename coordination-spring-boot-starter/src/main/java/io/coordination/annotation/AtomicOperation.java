@@ -135,4 +135,14 @@ public @interface AtomicOperation {
 
     /** {@return what happens if the {@link #id()} is that of an operation that is not over; one value, or none for not given} */
     WhenDuplicate[] whenDuplicate() default {};
+
+    /**
+     * {@return whether the operation is also undone if its instance dies} It is written to a journal in the application's database before the method
+     * runs, and needs a {@link #name()}. Another instance then calls the rollback with the arguments from the journal. With an {@link #id()}, a later
+     * call on any instance gets the stored result.
+     */
+    boolean durable() default false;
+
+    /** {@return the names under which earlier versions of the application have stored this durable operation} */
+    String[] formerNames() default {};
 }

@@ -83,6 +83,18 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
                         reason));
     }
 
+    /** Connections for the journal of durable operations. */
+    static DedicatedConnections forOperations(DataSource application, JournalTable table) {
+        return new DedicatedConnections(
+                application,
+                table.name(),
+                Dialect::idleTransactionTimeout,
+                reason -> log.warn(
+                        "Durable operations cannot open connections of their own, and use the pool of the application: {}. While that pool is"
+                                + " exhausted, none begins. Make the pool larger than the number of concurrent transactions.",
+                        reason));
+    }
+
     /** Opens a connection that the caller may keep. If that is impossible, it comes from the application's pool. */
     @Override
     public Connection getConnection() throws SQLException {

@@ -119,13 +119,7 @@ final class DurableTables {
 
     /** Runs statements that need no common transaction. */
     <T> T separately(Function<Statements, T> body) {
-        return own.run(jdbc -> {
-            Statements statements = new Statements(jdbc);
-            statements.dialect.settings(Commit.MAY_BE_LOST).forEach(sql -> statements.execute(new Sql(sql)));
-            T result = body.apply(statements);
-            statements.send();
-            return result;
-        });
+        return own.run(jdbc -> Statements.separately(jdbc, Commit.MAY_BE_LOST, body));
     }
 
     /** Reads the position of a cursor, and locks its row. */

@@ -22,10 +22,10 @@ final class Outcome implements TransactionSynchronization {
     /** A rollback to one of them keeps what was written before it. */
     private final Set<Object> laterSavepoints = new HashSet<>();
 
-    private boolean isUndone;
-    private boolean isCommitted;
+    private volatile boolean isUndone;
+    private volatile boolean isCommitted;
 
-    private Outcome(int order, IntConsumer ended) {
+    private Outcome(int order, @Nullable IntConsumer ended) {
         this.order = order;
         this.ended = ended;
     }
@@ -39,6 +39,22 @@ final class Outcome implements TransactionSynchronization {
     static Runnable tellFirst(Consumer<Boolean> mayStay) {
         return register(
                 new Outcome(LAST_ORDER.decrementAndGet(), status -> mayStay.accept(status != STATUS_ROLLED_BACK)));
+    }
+
+    /** Follows the present work of the transaction, without a listener. */
+    static Outcome watch() {
+        Outcome outcome = new Outcome(LOWEST_PRECEDENCE, null);
+        TransactionSynchronizationManager.registerSynchronization(outcome);
+        return outcome;
+    }
+
+    boolean isCommitted() {
+        return isCommitted;
+    }
+
+    /** Whether the work was rolled back to a savepoint. */
+    boolean isUndone() {
+        return isUndone;
     }
 
     private static Runnable register(Outcome outcome) {

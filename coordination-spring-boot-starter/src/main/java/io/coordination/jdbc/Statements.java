@@ -30,6 +30,9 @@ final class Statements {
     private final boolean isPipelined;
     private final List<Pending> pending = new ArrayList<>();
 
+    /** Outside of a transaction, these go before the statements of each round trip. */
+    private List<String> settings = List.of();
+
     Statements(JdbcTemplate jdbc) {
         this.jdbc = jdbc;
         this.dialect = Dialect.of(jdbc);
@@ -53,6 +56,15 @@ final class Statements {
             }
             throw failure;
         }
+    }
+
+    /** Runs statements that need no common transaction. */
+    static <T> T separately(JdbcTemplate jdbc, Dialect.Commit commit, Function<Statements, T> body) {
+        Statements statements = new Statements(jdbc);
+        statements.settings = statements.isPipelined ? statements.dialect.settings(commit) : List.of();
+        T result = body.apply(statements);
+        statements.send();
+        return result;
     }
 
     /** Asks the database at once. */
@@ -87,6 +99,9 @@ final class Statements {
     }
 
     private void add(Pending statement) {
+        if (pending.isEmpty()) {
+            settings.forEach(sql -> pending.add(new Pending(new Sql(sql), rows -> true, count -> {})));
+        }
         pending.add(statement);
         if (!isPipelined) {
             send();

@@ -1,5 +1,6 @@
 package io.coordination.spring.autoconfigure;
 
+import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LeaseStore;
 import io.coordination.lock.LocalLeaseStore;
@@ -97,6 +98,7 @@ public final class CoordinationAutoConfiguration {
             ObjectProvider<WakeUps> wakeUps,
             ObjectProvider<LockObserver> observers,
             ObjectProvider<LockedWorkListener> workListeners,
+            ObjectProvider<DurableOperations> journal,
             ObjectProvider<TaskDecorator> decorators,
             Environment environment) {
         if (!node.store().equals("local")) {
@@ -120,6 +122,7 @@ public final class CoordinationAutoConfiguration {
             builder.store(store);
         }
         wakeUps.ifUnique(builder::wakeUps);
+        journal.ifUnique(operations -> builder.guard(operations.leaseGuard()));
         observers.orderedStream().forEach(builder::observer);
         workListeners.orderedStream().forEach(builder::workListener);
         return builder.build();

@@ -157,13 +157,8 @@ final class DataSources {
 
     /** The application may be allowed to create tables in the named database only, and may need none here. */
     private void create(Table table, DataSource own) {
-        TableInitializer initializer = initializer(table, own);
-        if (beans instanceof DefaultSingletonBeanRegistry registry) {
-            // It is no bean, and may wait for the database until the application ends
-            registry.registerDisposableBean("own " + table.name(jdbc), initializer);
-        }
         try {
-            boolean unused = initializer.initializeDatabase();
+            run(initializer(table, own), table.name(jdbc));
         } catch (InvalidConfigurationPropertyValueException unsupported) {
             throw unsupported;
         } catch (RuntimeException e) {
@@ -177,6 +172,21 @@ final class DataSources {
                             + " or shared states.",
                     e);
         }
+    }
+
+    /** Creates the tables of durable operations. Returns whether they may still be missing, as the database did not answer. */
+    boolean createJournal(String name) {
+        TableInitializer initializer = new TableInitializer(Table.OPERATION, name, jdbc, ofApplication(), () -> {});
+        run(initializer, name);
+        return initializer.isLate();
+    }
+
+    private void run(TableInitializer initializer, String table) {
+        if (beans instanceof DefaultSingletonBeanRegistry registry) {
+            // It is no bean, and may wait for the database until the application ends
+            registry.registerDisposableBean("own " + table, initializer);
+        }
+        boolean unused = initializer.initializeDatabase();
     }
 
     /** True also if the database does not answer: a state that is looked for in the wrong place would begin anew. */

@@ -8,6 +8,8 @@ import io.coordination.operation.WhenDuplicate;
 import io.coordination.operation.WhenFull;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.NestedConfigurationProperty;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -34,6 +36,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param rollbackTimeout How long one rollback may take, with all its attempts; it cannot be 0.
  * @param rollbackAttempts How often a rollback that throws is tried in all.
  * @param shutdown What happens when the application closes.
+ * @param durable The journal of durable operations.
  */
 public record OperationProperties(
         @DefaultValue("1") int concurrency,
@@ -56,7 +59,59 @@ public record OperationProperties(
         @DefaultValue("100ms") Duration retryBackoff,
         @DefaultValue("30s") Duration rollbackTimeout,
         @DefaultValue("3") int rollbackAttempts,
-        @DefaultValue Shutdown shutdown) {
+        @DefaultValue Shutdown shutdown,
+        @NestedConfigurationProperty @DefaultValue DurableOperationProperties durable) {
+
+    @ConstructorBinding
+    public OperationProperties {}
+
+    /** With the defaults of durable operations. */
+    public OperationProperties(
+            int concurrency,
+            int queueCapacity,
+            @Nullable Integer reservedForCritical,
+            WhenFull whenFull,
+            Duration offerTimeout,
+            Duration agingInterval,
+            int rememberedIds,
+            Duration rememberFor,
+            Duration stallThreshold,
+            Priority priority,
+            Duration timeout,
+            @Nullable Duration queueTimeout,
+            @Nullable Duration deadline,
+            boolean interrupt,
+            Duration cancelGrace,
+            OnAbandoned onAbandoned,
+            int retries,
+            Duration retryBackoff,
+            Duration rollbackTimeout,
+            int rollbackAttempts,
+            Shutdown shutdown) {
+        this(
+                concurrency,
+                queueCapacity,
+                reservedForCritical,
+                whenFull,
+                offerTimeout,
+                agingInterval,
+                rememberedIds,
+                rememberFor,
+                stallThreshold,
+                priority,
+                timeout,
+                queueTimeout,
+                deadline,
+                interrupt,
+                cancelGrace,
+                onAbandoned,
+                retries,
+                retryBackoff,
+                rollbackTimeout,
+                rollbackAttempts,
+                shutdown,
+                DurableOperationProperties.DEFAULTS);
+    }
 
     /** The name of the executor in meters and in names of threads. */
     static final String EXECUTOR_NAME = "operations";

@@ -12,6 +12,9 @@ final class Phases {
 
     /** Before operations: the listeners of a browser's disconnect may need them, and everything below. */
     static final int BROWSERS = OPERATIONS + 128;
+    /** No recovery begins while the executor waits for running operations. */
+    static final int RECOVERY = OPERATIONS + 1;
+
     /** Work of a leader may be an operation, takes locks and publishes messages. */
     static final int ELECTION = OPERATIONS - 128;
     /** Connections are closed while messages can still tell the others. */
@@ -22,6 +25,9 @@ final class Phases {
     static final int CONNECTIONS_START = OPERATIONS - 257;
     /** Everything above may send frames to browsers. Before the locks, as the short timeout for the store counts from their end. */
     static final int FRAMES = OPERATIONS - 384;
+    /** Everything above may run durable operations. */
+    static final int JOURNAL = OPERATIONS - 448;
+
     /** Leases are given back while there are links. */
     static final int LOCKS = OPERATIONS - 512;
 

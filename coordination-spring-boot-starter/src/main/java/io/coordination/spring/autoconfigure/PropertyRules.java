@@ -37,6 +37,7 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
         check(properties.locks());
         checkExecutor(properties.operations());
         checkOptions(properties.operations());
+        properties.operations().durable().check(this);
         check(properties.messages());
         properties.election().groups().forEach(this::check);
         check(properties.jdbc());

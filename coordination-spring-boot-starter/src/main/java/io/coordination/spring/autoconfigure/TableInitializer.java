@@ -4,6 +4,7 @@ import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.InboxTable;
 import io.coordination.jdbc.JdbcDurableStore;
 import io.coordination.jdbc.JdbcLeaseStore;
+import io.coordination.jdbc.JournalTable;
 import io.coordination.jdbc.LockTable;
 import io.coordination.jdbc.MailboxTable;
 import io.coordination.jdbc.NetworkTimeout;
@@ -69,7 +70,9 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
         MAILBOX(MailboxTable.SCRIPT, MailboxTable.DEFAULT_NAME, Jdbc::mailboxTable),
         OUTBOX(OutboxTable.SCRIPT, OutboxTable.DEFAULT_NAME, Jdbc::outboxTable),
         /** Several tables, whose names begin with that of the outbox. An application works without them. */
-        DURABLE(JdbcDurableStore.SCRIPT, OutboxTable.DEFAULT_NAME, Jdbc::outboxTable);
+        DURABLE(JdbcDurableStore.SCRIPT, OutboxTable.DEFAULT_NAME, Jdbc::outboxTable),
+        /** Several tables, which are created when the first durable operation is registered. */
+        OPERATION(JournalTable.SCRIPT, JournalTable.DEFAULT_NAME, jdbc -> JournalTable.DEFAULT_NAME);
 
         private final String script;
         private final String nameInScript;
@@ -89,11 +92,15 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
 
     /** @param precondition runs before the table is created, and throws if it must not be */
     TableInitializer(Table table, Jdbc jdbc, DataSource dataSource, Runnable precondition) {
+        this(table, table.name(jdbc), jdbc, dataSource, precondition);
+    }
+
+    TableInitializer(Table table, String name, Jdbc jdbc, DataSource dataSource, Runnable precondition) {
         super(dataSource, settings(table.script, jdbc.initializeSchema()));
         this.precondition = precondition;
         this.isRequired = jdbc.initializeSchema() == SchemaInitialization.ALWAYS;
         this.table = table;
-        this.name = table.name(jdbc);
+        this.name = name;
     }
 
     DataSource dataSource() {

@@ -31,20 +31,24 @@ public final class JsonPayloadCodec implements PayloadCodec {
 
     /** @param mapper whose modules and other settings are taken over; it is not changed */
     public JsonPayloadCodec(JsonMapper mapper) {
+        this.mapper = withoutClassNames(mapper).build();
+    }
+
+    /** The settings of a mapper, changed so that it reads only declared types, and the values of other versions. */
+    static JsonMapper.Builder withoutClassNames(JsonMapper mapper) {
         JsonMapper.Builder builder = mapper.rebuild();
         // An application that has replaced this lookup keeps its own
         if (builder.serializationContexts().getClass() == SerializationContexts.DefaultImpl.class) {
             builder.serializationContexts(new ErasedTypeIds());
         }
-        this.mapper = builder.deactivateDefaultTyping()
+        return builder.deactivateDefaultTyping()
                 .annotationIntrospector(
                         AnnotationIntrospectorPair.create(builder.annotationIntrospector(), new DeducedTypes()))
                 // Without rules it allows no type
                 .polymorphicTypeValidator(
                         BasicPolymorphicTypeValidator.builder().build())
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-                .build();
+                .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
     }
 
     /**

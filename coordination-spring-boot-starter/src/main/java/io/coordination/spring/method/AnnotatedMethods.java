@@ -45,6 +45,7 @@ final class AnnotatedMethods {
     private final ConfigurableBeanFactory beans;
     private final ConfiguredLocks configured;
     private final RunningTransaction transaction;
+    private final DurableMethods durable;
     private final Supplier<DistributedLockManager> locks;
     private final Supplier<AtomicOperationExecutor> executor;
     private final Supplier<InstanceCoordinator> coordinator;
@@ -53,12 +54,14 @@ final class AnnotatedMethods {
             ConfigurableBeanFactory beans,
             ConfiguredLocks configured,
             RunningTransaction transaction,
+            DurableMethods durable,
             Supplier<DistributedLockManager> locks,
             Supplier<AtomicOperationExecutor> executor,
             Supplier<InstanceCoordinator> coordinator) {
         this.beans = beans;
         this.configured = configured;
         this.transaction = transaction;
+        this.durable = durable;
         this.locks = locks;
         this.executor = executor;
         this.coordinator = coordinator;
@@ -115,7 +118,8 @@ final class AnnotatedMethods {
         var ofLock = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
         LockedMethod lock = withLocks.isEmpty() ? null : LockedMethod.read(withLocks, ofLock, configured, locks);
         var ofOperation = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
-        OperationMethod operation = atomic == null ? null : OperationMethod.read(atomic, ofOperation, lock, executor);
+        OperationMethod operation =
+                atomic == null ? null : OperationMethod.read(atomic, ofOperation, lock, durable, executor);
         var ofLeader = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
         LeaderMethod leader = leaderOnly == null ? null : LeaderMethod.read(leaderOnly, ofLeader, coordinator);
 

@@ -2,6 +2,7 @@ package io.coordination.spring.method;
 
 import io.coordination.causal.Inbox;
 import io.coordination.election.InstanceCoordinator;
+import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
 import jakarta.validation.executable.ExecutableValidator;
@@ -52,6 +53,7 @@ public final class AnnotatedMethodsConfiguration {
             ConfigurableListableBeanFactory beans,
             ConfiguredLocks configured,
             ObjectProvider<RunningTransaction> transaction,
+            ObjectProvider<DurableOperations> journal,
             ObjectProvider<DistributedLockManager> locks,
             ObjectProvider<AtomicOperationExecutor> operations,
             ObjectProvider<InstanceCoordinator> coordinators) {
@@ -59,6 +61,7 @@ public final class AnnotatedMethodsConfiguration {
                 beans,
                 configured,
                 transaction.getIfAvailable(() -> RunningTransaction.NONE),
+                new DurableMethods(journal::getIfUnique),
                 SingletonSupplier.of(locks::getObject),
                 SingletonSupplier.of(operations::getObject),
                 SingletonSupplier.of(coordinators::getObject));

@@ -130,6 +130,11 @@ final class AnnotationValidator implements SmartInitializingSingleton {
                     permits.check(lock.name(), lock.options().permits(), place, found);
                 }
                 derived.check(read, method, beanName, place, found);
+                DurableMethod durable =
+                        read.operation() == null ? null : read.operation().durable();
+                if (durable != null) {
+                    durable.belongsTo(beanName, found);
+                }
                 if (read.declared() != null) {
                     operations.add(place, read.declared());
                 }

@@ -23,6 +23,7 @@ import org.springframework.util.function.SingletonSupplier;
  * @param id the second part of the id; null if the executor makes the id
  * @param firstById expressions for ids of operations that come first
  * @param rollback null if the operation is not undone
+ * @param durable null if the operation is not durable
  * @param options those of the annotation, and the defaults of the executor; looked up at the first call
  * @param executor looked up at the first call
  */
@@ -33,6 +34,7 @@ record OperationMethod(
         @Nullable CallExpression key,
         List<CallExpression> firstById,
         @Nullable RollbackMethod rollback,
+        @Nullable DurableMethod durable,
         Supplier<OperationOptions> options,
         ReturnType result,
         @Nullable LockedMethod lock,
@@ -63,15 +65,23 @@ record OperationMethod(
         if (lock != null) {
             operation = operation.withLocks(lock.locksOf(call));
         }
+        if (durable != null) {
+            operation = durable.of(operation, call);
+        }
         if (rollback != null) {
-            operation = operation.withRollback(context -> rollback.undo(call, context, inContext));
+            operation = operation.withRollback(context ->
+                    rollback.undo(RollbackMethod.Receiver.of(call), call.getArguments(), context, inContext));
         }
         return operation;
     }
 
     /** Whether it never waits when it runs within the turn of another operation. */
     boolean beginsAtOnce() {
-        return key == null && lock == null && declared.dependsOn().isEmpty() && firstById.isEmpty();
+        return key == null
+                && lock == null
+                && durable == null
+                && declared.dependsOn().isEmpty()
+                && firstById.isEmpty();
     }
 
     private List<Dependency> dependencies(@Nullable String value, ProxyMethodInvocation call) {
@@ -92,6 +102,7 @@ record OperationMethod(
             AtomicOperation annotation,
             AnnotationAttributes attributes,
             @Nullable LockedMethod lock,
+            DurableMethods durableMethods,
             Supplier<AtomicOperationExecutor> executor) {
         Method method = attributes.method();
         List<String> problems = attributes.problems();
@@ -132,8 +143,10 @@ record OperationMethod(
             OperationOptions all = settings.apply(executor.get().defaultOptions());
             return result == ReturnType.FLUX ? onceOnly(all) : all;
         });
+        DurableMethod durable = durableMethods.read(annotation, name, rollback, lock, attributes);
         var declared = new OperationGraph.Declaration(name, hasId, firstByName);
-        return new OperationMethod(method, declared, id, key, firstById, rollback, options, result, lock, executor);
+        return new OperationMethod(
+                method, declared, id, key, firstById, rollback, durable, options, result, lock, executor);
     }
 
     private static String name(AtomicOperation annotation, AnnotationAttributes attributes) {

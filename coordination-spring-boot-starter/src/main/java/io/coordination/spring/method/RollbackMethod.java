@@ -28,10 +28,22 @@ import org.springframework.util.ReflectionUtils;
  */
 record RollbackMethod(Method method, int arguments, boolean takesCause) {
 
+    /** The bean on which a rollback is called, with its proxy and without. */
+    record Receiver(Object proxy, @Nullable Object target) {
+
+        static Receiver of(ProxyMethodInvocation operation) {
+            return new Receiver(operation.getProxy(), operation.getThis());
+        }
+    }
+
+    boolean takesContext() {
+        return method.getParameterCount() > arguments && !takesCause;
+    }
+
     /** Calls the method, and waits for the stage or the publisher that it returns. */
-    void undo(ProxyMethodInvocation operation, RollbackContext context, UnaryOperator<Object> inContext)
+    void undo(Receiver receiver, @Nullable Object[] values, RollbackContext context, UnaryOperator<Object> inContext)
             throws Exception {
-        Object end = call(operation, context);
+        Object end = call(receiver, values, context);
         if (end != null && ReturnType.REACTIVE) {
             end = Publishers.toStage(inContext.apply(end));
         }
@@ -44,16 +56,17 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
         }
     }
 
-    private @Nullable Object call(ProxyMethodInvocation operation, RollbackContext context) throws Exception {
-        @Nullable Object[] given = Arrays.copyOf(operation.getArguments(), method.getParameterCount());
+    private @Nullable Object call(Receiver receiver, @Nullable Object[] values, RollbackContext context)
+            throws Exception {
+        @Nullable Object[] given = Arrays.copyOf(values, method.getParameterCount());
         if (given.length > arguments) {
             given[arguments] = takesCause ? context.cause() : context;
         }
-        Object proxy = operation.getProxy();
+        Object proxy = receiver.proxy();
         Method ofProxy = ProxyMethod.of(proxy, method);
         return ofProxy != null
                 ? ProxyMethod.call(proxy, ofProxy, given)
-                : ProxyMethod.call(ProxyMethod.innermost(operation.getThis()), method, given);
+                : ProxyMethod.call(ProxyMethod.innermost(receiver.target()), method, given);
     }
 
     /** Finds the method that undoes an operation, by its name. */

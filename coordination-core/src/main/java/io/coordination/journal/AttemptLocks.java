@@ -1,0 +1,55 @@
+package io.coordination.journal;
+
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseState;
+import io.coordination.lock.Resource;
+import io.coordination.operation.OperationContext;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * The locks of a running attempt: those of its operations, and the innermost one around each. All stay held until the attempt has ended, as their next
+ * holder undoes an open attempt. The executor keeps the first kind. Safe for any thread.
+ */
+final class AttemptLocks {
+
+    /** The lease of a leader is held for too long to wait for it, and its successor must not wait for a rollback. */
+    private static final String LEADERSHIP = "leader";
+
+    private final DistributedLockManager manager;
+    private final List<Lease> kept = new CopyOnWriteArrayList<>();
+
+    AttemptLocks(DistributedLockManager manager) {
+        this.manager = manager;
+    }
+
+    /** Returns the locks of a step that is about to begin on the calling thread. */
+    List<Resource> of(OperationContext step) {
+        Set<Resource> locks = new LinkedHashSet<>();
+        step.lease().ifPresent(own -> own.byResource().values().forEach(each -> locks.add(each.resource())));
+        for (Lease around :
+                manager.current().map(lease -> lease.byResource().values()).orElse(List.of())) {
+            Resource lock = around.resource();
+            if (around.state() != LeaseState.RELEASED
+                    && !lock.name().equals(LEADERSHIP)
+                    && locks.add(lock)
+                    && kept.stream().noneMatch(lease -> lease.resource().equals(lock))) {
+                kept.add(around.reenter());
+            }
+        }
+        return List.copyOf(locks);
+    }
+
+    /** Runs a rollback under the kept locks, on any thread. */
+    void runUnder(Callable<?> rollback) throws Exception {
+        Rollbacks.runUnder(kept, rollback);
+    }
+
+    void release() {
+        Takeover.release(kept);
+    }
+}

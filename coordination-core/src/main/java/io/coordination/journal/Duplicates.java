@@ -1,0 +1,122 @@
+package io.coordination.journal;
+
+import io.coordination.operation.InterceptedCall;
+import io.coordination.operation.OperationInterceptor;
+import io.coordination.operation.WhenDuplicate;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import org.jspecify.annotations.Nullable;
+
+/** Commits the intent of a call, unless an earlier call has its id. Then it returns the stored result, waits for it, or refuses the call. */
+record Duplicates(InterceptedCall call, Definition definition, RunningAttempt attempt, Parts parts) {
+
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
+    private static final Duration LONGEST_PAUSE = Duration.ofMillis(250);
+
+    /** Returns null if the body may run. */
+    OperationInterceptor.@Nullable Result begin(Intent intent) throws InterruptedException {
+        while (true) {
+            String former = intent.hasId() ? stepWithFormerId(intent) : null;
+            String holder = former == null ? attempt.begin(intent) : former;
+            if (holder == null) {
+                return null;
+            }
+            StoredStep done = await(holder, intent);
+            if (done != null) {
+                return resultOf(done);
+            }
+        }
+    }
+
+    /** The id of an annotated operation begins with its name. */
+    private @Nullable String stepWithFormerId(Intent intent) {
+        String id = intent.operationId();
+        boolean hasName = id.startsWith(intent.name() + ":");
+        return definition.formerNames().stream()
+                .map(name -> parts.journal()
+                        .stepWithId(
+                                name,
+                                hasName ? name + id.substring(intent.name().length()) : id))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the step when it has succeeded; null when it has given up the id. */
+    private @Nullable StoredStep await(String holder, Intent intent) throws InterruptedException {
+        Duration pause = FIRST_PAUSE;
+        while (true) {
+            if (call.context().isCancelled()) {
+                throw new CancellationException(
+                        "The operation " + call.id() + " was cancelled while it waited for an earlier call.");
+            }
+            StoredAttempt other = parts.context().read(Intent.attemptOf(holder));
+            StoredAttempt.Answer answer = other.answer(holder, intent.fingerprint());
+            if (answer == StoredAttempt.Answer.FREE) {
+                return null;
+            }
+            if (answer == StoredAttempt.Answer.OTHER_ARGUMENTS) {
+                throw new DurableOperationException(
+                        DurableOperationException.Reason.OTHER_ARGUMENTS,
+                        "The id " + call.id()
+                                + " belongs to a call with other arguments. Repeat the same arguments, or use another id.",
+                        null);
+            }
+            if (answer == StoredAttempt.Answer.RESULT || attempt.hasSucceeded(holder)) {
+                return other.step(holder);
+            }
+            if (!isFreedByRecovery(other)) {
+                if (call.options().whenDuplicate() != WhenDuplicate.JOIN
+                        || Intent.attemptOf(holder).equals(attempt.id)) {
+                    throw call.duplicate(
+                            "The operation " + call.id() + " was refused: a call with this id is not over yet."
+                                    + " Call it again later, or set whenDuplicate to JOIN.");
+                }
+                parts.context().sleep(pause);
+                pause = Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE));
+            }
+        }
+    }
+
+    /** The caller has a turn, for which a recovery in the background may be waiting. */
+    private boolean isFreedByRecovery(StoredAttempt other) throws InterruptedException {
+        if (!other.isOpen()) {
+            // The step of a paused owner, which came after the takeover and has not run
+            parts.journal()
+                    .write(other.steps().stream()
+                            .filter(step -> step.progress().state() == Progress.State.NESTED)
+                            .map(step -> new Change(step.intent(), Change.Kind.DELETE))
+                            .toList());
+            return true;
+        }
+        boolean isClosed = !other.isWaiting()
+                && parts.owner().isOrphan(other)
+                && parts.recovery().recoverFor(call.context(), other);
+        String problem = other.root().progress().problem();
+        if (!isClosed && !problem.isEmpty()) {
+            throw Takeover.unfinished(
+                    "The id " + call.id(), other.root().intent().operationId(), problem);
+        }
+        return isClosed;
+    }
+
+    private OperationInterceptor.Result resultOf(StoredStep step) {
+        End end = step.end();
+        try {
+            Object value = definition.readResult(end == null ? "" : end.result());
+            parts.owner().storedResults.increment();
+            return new OperationInterceptor.Result(value, null);
+        } catch (RuntimeException unfit) {
+            throw new DurableOperationException(
+                    DurableOperationException.Reason.UNREADABLE_RESULT,
+                    "The operation " + call.id()
+                            + " has succeeded earlier, and does not run again. Its stored result must fit "
+                            + definition.resultType().getTypeName()
+                            + ". Keep that type readable for as long as results are retained.",
+                    unfit);
+        }
+    }
+}

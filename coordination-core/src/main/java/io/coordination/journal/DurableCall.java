@@ -1,0 +1,265 @@
+package io.coordination.journal;
+
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseLostException;
+import io.coordination.operation.InterceptedCall;
+import io.coordination.operation.OperationInterceptor;
+import io.coordination.operation.OperationRejectedException;
+import io.coordination.operation.Rollback;
+import io.coordination.operation.RollbackContext;
+import io.coordination.runtime.SanitizingLogger;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/** One call of a durable operation: commits its intent before the body, records its end, and lets the rollback run only if the journal allows it. */
+final class DurableCall implements Journaled {
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.operation");
+
+    private final InterceptedCall call;
+    private final CallArguments arguments;
+    private final Definition definition;
+    private final Parts parts;
+    private final Outermost outermost;
+    private final boolean isRoot;
+    private @Nullable Intent intent;
+
+    /** The transaction that the body of a nested step has begun, if it has the step's end. */
+    private Journal.@Nullable Transaction ownTransaction;
+
+    private volatile Journal.@Nullable Transaction around;
+
+    DurableCall(InterceptedCall call, CallArguments arguments, Parts parts) {
+        this.call = call;
+        this.arguments = arguments;
+        this.definition = arguments.definition();
+        this.parts = parts;
+        this.isRoot = call.outer() == null;
+        this.outermost = isRoot ? new Outermost(call, this::toJson, parts) : rootOf(outermost(call), parts);
+    }
+
+    static InterceptedCall outermost(InterceptedCall call) {
+        InterceptedCall outer = call.outer();
+        return outer == null ? call : outermost(outer);
+    }
+
+    private static Outermost rootOf(InterceptedCall root, Parts parts) {
+        OperationInterceptor present = root.interceptor();
+        if (present == null) {
+            Outermost created = new Outermost(root, result -> "", parts);
+            present = root.interceptIfAbsent(created);
+            if (!present.equals(created)) {
+                parts.owner().leave(created.attempt().id);
+            }
+        }
+        return present instanceof DurableCall durable ? durable.outermost : (Outermost) present;
+    }
+
+    @Override
+    public RunningAttempt attempt() {
+        return outermost.attempt();
+    }
+
+    private Intent intent() {
+        return Objects.requireNonNull(intent);
+    }
+
+    private boolean hasBegun() {
+        return intent != null && attempt().ask(state -> state.hasBegun(intent().id()));
+    }
+
+    @Override
+    public @Nullable Result beforeBody() throws InterruptedException {
+        if (hasBegun()) {
+            return outermost.beforeBody();
+        }
+        Result stored;
+        try {
+            if (!isRoot) {
+                outermost.beginAsPlainRoot();
+            }
+            intent = newIntent();
+            stored = new Duplicates(call, definition, attempt(), parts).begin(intent);
+        } catch (OperationRejectedException | CancellationException | LeaseLostException refused) {
+            throw refused;
+        } catch (RuntimeException failure) {
+            parts.owner().refused.increment();
+            throw DurableOperationException.unavailable("The operation " + call.id() + " has not begun", failure);
+        }
+        // The next holder of a lost lock may have looked for the intent too early
+        call.context().lease().ifPresent(Lease::ensureHeld);
+        return stored;
+    }
+
+    private Intent newIntent() {
+        String id = isRoot ? attempt().rootId() : attempt().addNestedStep(this::hasSucceeded);
+        boolean hasId = call.operation().id() != null;
+        return new Intent(
+                id,
+                id,
+                definition.name(),
+                call.id(),
+                hasId,
+                Objects.requireNonNullElse(call.operation().key(), ""),
+                attempt().locks.of(call.context()),
+                arguments.json(),
+                hasId ? arguments.fingerprint() : "",
+                definition.rollback() != null,
+                call.options().rollbackTimeout());
+    }
+
+    private boolean hasSucceeded() {
+        Journal.Transaction transaction = around;
+        for (InterceptedCall at = call; at != null && at.outer() != null; at = at.outer()) {
+            if (!at.hasSucceeded()) {
+                return false;
+            }
+        }
+        return transaction == null || !transaction.isRolledBackToSavepoint();
+    }
+
+    /** Duplicates need the result, and so does the rollback of a nested step. */
+    private String toJson(@Nullable Object result) {
+        return intent().hasId() || !isRoot && intent().hasRollback() ? definition.writeResult(result) : "";
+    }
+
+    @Override
+    public void succeedIn(Journal.Transaction transaction, @Nullable Object result) {
+        if (isRoot) {
+            outermost.succeedIn(transaction, result);
+        } else if (ownTransaction == null) {
+            ownTransaction = transaction;
+            transaction.beforeCommit(attempt()::ensureNotAborted);
+            if (!transaction.end(End.success(intent().id(), toJson(result)))) {
+                throw aborted();
+            }
+        }
+    }
+
+    @Override
+    public Result afterBody(Result result) {
+        if (isRoot) {
+            return outermost.afterBody(result);
+        }
+        Journal.Transaction own = ownTransaction;
+        ownTransaction = null;
+        if (!hasBegun() || result.failure() != null) {
+            return result;
+        }
+        try {
+            around = call.isAsync() ? null : parts.journal().transaction();
+            // In a transaction around the step, a crash would lose the result that the rollback needs
+            if (own == null || own.isOver() && !own.isCommitted()) {
+                End end = parts.journal().end(End.success(intent().id(), toJson(result.value())));
+                if (end == null || !end.isSuccess()) {
+                    throw aborted();
+                }
+            }
+            attempt().tell(state -> state.ended(intent().id()));
+            return result;
+        } catch (RuntimeException failure) {
+            // The rollback gets the value
+            return new Result(
+                    result.value(),
+                    DurableOperationException.unavailable("The step " + call.id() + " is undone", failure));
+        }
+    }
+
+    private DurableOperationException aborted() {
+        attempt().readRoot();
+        return attempt().refusal(null);
+    }
+
+    @Override
+    public void undo(Rollback rollback, RollbackContext context) throws Exception {
+        if (!hasBegun()) {
+            return;
+        }
+        String id = intent().id();
+        RunningAttempt attempt = attempt();
+        String result = resultForRecovery(context.result());
+        attempt.tell(state -> state.lose(id, result));
+        if (intent().hasRollback()) {
+            try {
+                attempt.learnVerdict();
+            } catch (RuntimeException failure) {
+                throw DurableOperationException.unavailable(
+                        "The rollback of " + call.id() + " will run later", failure);
+            }
+            if (!attempt.ask(state -> state.mayUndo(id))) {
+                return;
+            }
+            run(rollback, context);
+        }
+        attempt.tell(state -> state.undone(id));
+        if (attempt.ask(Attempt::hasNestedSteps)) {
+            markUndone();
+        }
+    }
+
+    private void run(Rollback rollback, RollbackContext given) throws Exception {
+        RollbackContext context = new RollbackContext(
+                given.id(),
+                given.name(),
+                given.reason(),
+                given.body(),
+                given.cause(),
+                given.result(),
+                given.attempt(),
+                given.lease(),
+                intent().attemptId());
+        try {
+            attempt().locks.runUnder(() -> {
+                rollback.undo(context);
+                return context;
+            });
+        } catch (Exception | Error failure) {
+            attempt().rollbackFailed(definition.name(), failure);
+            throw failure;
+        }
+    }
+
+    private String resultForRecovery(@Nullable Object result) {
+        try {
+            return intent().hasRollback() ? definition.writeResult(result) : "";
+        } catch (DurableOperationException unfit) {
+            log.debug("A later rollback of {} will not get the result", call.id(), unfit);
+            return "";
+        }
+    }
+
+    private void markUndone() {
+        try {
+            parts.journal().write(List.of(new Change(intent(), Change.Kind.UNDONE)));
+        } catch (RuntimeException failure) {
+            log.debug("The journal does not know that {} is undone, so its rollback may run again", call.id(), failure);
+        }
+    }
+
+    @Override
+    public void nested(String name) {
+        if (parts.definitions().isFirstPlainStep(name)) {
+            log.warn(
+                    "The operation \"{}\" runs within the durable operation \"{}\", but is not durable. Its rollback will not run after a crash."
+                            + " Make it durable too.",
+                    name,
+                    definition.name());
+        }
+    }
+
+    @Override
+    public void ended() {
+        if (isRoot) {
+            outermost.ended();
+        }
+    }
+
+    @Override
+    public String attemptId() {
+        attempt().tell(state -> state.usesAttemptId(intent().id()));
+        return intent().attemptId();
+    }
+}

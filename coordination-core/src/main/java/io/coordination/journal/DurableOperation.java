@@ -1,0 +1,89 @@
+package io.coordination.journal;
+
+import io.coordination.lock.LockOptions;
+import io.coordination.operation.AsyncOperationBody;
+import io.coordination.operation.InterceptedCall;
+import io.coordination.operation.Operation;
+import io.coordination.operation.OperationBody;
+import io.coordination.operation.OperationInterceptor;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A registered kind of durable operation. It turns an argument and a body into an {@link Operation}, which any executor runs. Safe for any thread.
+ *
+ * <pre>{@code
+ * Receipt receipt = operations.execute(charge.of(order, context -> payments.charge(order)).withId(order.id()));
+ * }</pre>
+ */
+public final class DurableOperation<A extends @Nullable Object, R extends @Nullable Object> {
+
+    private final Definition definition;
+    private final Function<A, List<@Nullable Object>> toArguments;
+    private final Parts parts;
+
+    DurableOperation(Definition definition, Function<A, List<@Nullable Object>> toArguments, Parts parts) {
+        this.definition = definition;
+        this.toArguments = toArguments;
+        this.parts = parts;
+    }
+
+    /** As {@link #of(Object, Operation)}, for a body that is done when it returns. */
+    public Operation<R> of(A argument, OperationBody<R> body) {
+        return of(argument, Operation.of(definition.name(), body));
+    }
+
+    /** As {@link #of(Object, Operation)}, for a body that is done when its stage completes. */
+    public Operation<R> ofAsync(A argument, AsyncOperationBody<R> body) {
+        return of(argument, Operation.ofAsync(definition.name(), body));
+    }
+
+    /**
+     * Makes an operation durable, and gives it the registered rollback. The argument is converted now, so the body may change it. Id, key, locks and
+     * options may be set before or afterwards.
+     *
+     * @throws DurableOperationException if the argument cannot be stored
+     */
+    public Operation<R> of(A argument, Operation<R> operation) {
+        List<@Nullable Object> arguments = toArguments.apply(argument);
+        DurableRollback<List<@Nullable Object>> rollback = definition.rollback();
+        CallArguments stored;
+        try {
+            stored = new CallArguments(
+                    definition, definition.writeArguments(arguments), definition.fingerprint(arguments));
+        } catch (DurableOperationException unfit) {
+            parts.owner().refused.increment();
+            throw unfit;
+        }
+        // With a rollback, the executor keeps the lease and tells the journal if the step does not count
+        return operation.withInterceptor(new Calls(stored, parts)).withRollback(context -> {
+            if (rollback != null) {
+                rollback.undo(arguments, context);
+            }
+        });
+    }
+
+    private record Calls(CallArguments arguments, Parts parts) implements OperationInterceptor.Factory {
+
+        @Override
+        public OperationInterceptor create(InterceptedCall call) {
+            return new DurableCall(call, arguments, parts);
+        }
+
+        @Override
+        public boolean mayJoin(OperationInterceptor.Factory other) {
+            return other instanceof Calls calls && calls.arguments.fingerprint().equals(arguments.fingerprint());
+        }
+
+        /** The rollback needs the locks of a dead owner. With the default lease they would outlast its lease in the journal. */
+        @Override
+        public LockOptions lockOptions(LockOptions given) {
+            Duration lease = parts.context().settings().lease();
+            boolean isDefault =
+                    given.renew() && given.lease().equals(LockOptions.defaults().lease());
+            return isDefault && lease.compareTo(given.lease()) < 0 ? given.withLease(lease) : given;
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package io.coordination.journal;
+
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.operation.OperationObserver;
+import io.coordination.runtime.SerialTask;
+import io.coordination.time.Scheduler;
+import io.coordination.time.TimeSource;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * The parts of an instance that durable operations use. The suppliers are first asked when an operation is registered or run, and must remember their
+ * results.
+ *
+ * @param journal may throw to refuse the registration, as may the codec
+ * @param executor runs recoveries
+ * @param observers learn of the rollbacks of recoveries
+ * @param workers needs a thread for each task
+ */
+public record JournalContext(
+        JournalSettings settings,
+        Supplier<Journal> journal,
+        Supplier<ValueCodec> codec,
+        Supplier<AtomicOperationExecutor> executor,
+        Supplier<DistributedLockManager> locks,
+        Supplier<List<OperationObserver>> observers,
+        Executor workers,
+        TimeSource time,
+        Scheduler scheduler) {
+
+    SerialTask task(String name, Runnable task) {
+        return new SerialTask(name, task, workers, time, scheduler);
+    }
+
+    /** Runs a task on a worker after some time. */
+    Scheduler.Scheduled after(Duration pause, Runnable task) {
+        return scheduler.at(time.nanos() + pause.toNanos(), () -> workers.execute(task));
+    }
+
+    void sleep(Duration pause) throws InterruptedException {
+        Object unused = new CountDownLatch(1).await(pause.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    StoredAttempt read(String attempt) {
+        return new StoredAttempt(journal.get().steps(attempt));
+    }
+}

@@ -1,0 +1,50 @@
+package io.coordination.journal;
+
+import java.time.Duration;
+
+/**
+ * The settings of durable operations.
+ *
+ * @param lease how long after its last renewal a process counts as dead; 100 ms to 1 hour
+ * @param retention how long the result of an operation with an id is kept; at most 10 years
+ * @param maximumSize of the arguments and of the result, in characters of JSON; at most 1 MB
+ * @param recoveryConcurrency how many attempts an instance recovers at a time
+ * @param retryBackoff the pause after a failed try to undo an attempt, doubled for each further one
+ */
+public record JournalSettings(
+        Duration lease,
+        Duration retention,
+        int maximumSize,
+        int recoveryConcurrency,
+        Duration retryBackoff,
+        Duration maximumRetryBackoff) {
+
+    private static final int LARGEST_SIZE = 1 << 20;
+    private static final int MAXIMUM_DOUBLINGS = 30;
+
+    public JournalSettings {
+        requireBetween("The lease", lease, Duration.ofMillis(100), Duration.ofHours(1));
+        requireBetween("The retention", retention, Duration.ZERO, Duration.ofDays(3_650));
+        requireBetween("The maximum size in bytes", maximumSize, 1, LARGEST_SIZE);
+        requireBetween("The recovery concurrency", recoveryConcurrency, 1, 1_000);
+        requireBetween("The retry backoff", retryBackoff, Duration.ofMillis(1), Duration.ofDays(1));
+        requireBetween("The maximum retry backoff", maximumRetryBackoff, Duration.ofMillis(1), Duration.ofDays(1));
+    }
+
+    private static <T extends Comparable<T>> void requireBetween(String subject, T value, T minimum, T maximum) {
+        if (value.compareTo(minimum) < 0 || value.compareTo(maximum) > 0) {
+            throw new IllegalArgumentException(
+                    subject + " must be from " + minimum + " to " + maximum + ", but was " + value + ".");
+        }
+    }
+
+    Duration pollInterval() {
+        return lease.dividedBy(10);
+    }
+
+    /** The pause after so many tries. */
+    Duration backoff(int tries) {
+        Duration pause = retryBackoff.multipliedBy(1L << Math.min(Math.max(0, tries - 1), MAXIMUM_DOUBLINGS));
+        return pause.compareTo(maximumRetryBackoff) < 0 ? pause : maximumRetryBackoff;
+    }
+}

@@ -1,0 +1,88 @@
+package io.coordination.journal;
+
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseGuard;
+import io.coordination.lock.LeaseLostException;
+import io.coordination.lock.Resource;
+import io.coordination.operation.InterceptedCall;
+import io.coordination.operation.OperationContext;
+import io.coordination.time.Scheduler;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Undoes the open attempts of earlier holders before the next holder of a lock begins its work. */
+record LockGuard(Parts parts, Takeover takeover) implements LeaseGuard {
+
+    @Override
+    public boolean guards(String name) {
+        return parts.definitions().hasLockName(name) && !takeover.isAcquiring();
+    }
+
+    @Override
+    public CompletableFuture<?> check(List<Lease> leases) {
+        OperationContext caller = parts.context().executor().get().current().orElse(null);
+        String lock = "The lock " + leases.get(0).resource();
+        CompletableFuture<Boolean> result = new CompletableFuture<>();
+        Scheduler.Scheduled timeout = parts.context()
+                .after(
+                        Recovery.CALLERS_WAIT,
+                        () -> refuse(
+                                result,
+                                Takeover.unfinished(lock, "of its last holder", "The rollback is still running.")));
+        parts.context().workers().execute(() -> {
+            try {
+                Takeover.Unfinished left = undoAllUnder(leases, caller);
+                if (left == null) {
+                    result.complete(true);
+                } else {
+                    refuse(result, Takeover.unfinished(lock, left.operationId(), left.problem()));
+                }
+            } catch (LeaseLostException | CancellationException ended) {
+                result.completeExceptionally(ended);
+            } catch (Exception | Error failure) {
+                RuntimeException cause =
+                        failure instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(failure);
+                refuse(result, DurableOperationException.unavailable(lock + " was given back", cause));
+            } finally {
+                timeout.cancel();
+            }
+        });
+        return result;
+    }
+
+    private Takeover.@Nullable Unfinished undoAllUnder(List<Lease> leases, @Nullable OperationContext caller)
+            throws Exception {
+        Set<String> own = attemptOf(caller);
+        if (takeover.attemptsUnder(leases.stream().map(Lease::resource).toList(), own)
+                .isEmpty()) {
+            return null;
+        }
+        // The caller may stop waiting, and the rollback must keep the locks
+        Map<Resource, Lease> held = new LinkedHashMap<>();
+        try {
+            leases.forEach(lease -> held.put(lease.resource(), lease.reenter()));
+            return Recovery.inTurnOf(caller, () -> takeover.undoAllUnder(held, own));
+        } finally {
+            Takeover.release(held.values());
+        }
+    }
+
+    /** An operation that has lost its lease acquires a new one for its rollback. */
+    private static Set<String> attemptOf(@Nullable OperationContext caller) {
+        InterceptedCall call = InterceptedCall.of(caller);
+        return call != null && DurableCall.outermost(call).interceptor() instanceof Journaled journaled
+                ? Set.of(journaled.attempt().id)
+                : Set.of();
+    }
+
+    private void refuse(CompletableFuture<?> result, DurableOperationException refusal) {
+        if (result.completeExceptionally(refusal)) {
+            parts.owner().refused.increment();
+        }
+    }
+}

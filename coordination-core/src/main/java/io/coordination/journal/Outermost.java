@@ -1,0 +1,211 @@
+package io.coordination.journal;
+
+import io.coordination.operation.InterceptedCall;
+import io.coordination.runtime.InterruptibleThread;
+import io.coordination.runtime.SanitizingLogger;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/** Writes the verdict when the outermost operation ends. That operation need not be durable itself: it is the root of the durable ones within it. */
+final class Outermost implements Journaled {
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.operation");
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
+
+    private final InterceptedCall call;
+    private final Function<@Nullable Object, String> toJson;
+    private final Parts parts;
+    private final RunningAttempt attempt;
+    private final ReentrantLock beginning = new ReentrantLock();
+
+    /** The transaction that the body has begun, if it has the verdict. */
+    private Journal.@Nullable Transaction ownTransaction;
+
+    private @Nullable Object committedValue;
+
+    /** The verdict to write when a transaction that cannot have it has been committed. */
+    private @Nullable End postponed;
+
+    /** @param toJson returns an empty text if the result is not stored */
+    Outermost(InterceptedCall call, Function<@Nullable Object, String> toJson, Parts parts) {
+        this.call = call;
+        this.toJson = toJson;
+        this.parts = parts;
+        this.attempt = new RunningAttempt(parts, call.id());
+    }
+
+    @Override
+    public RunningAttempt attempt() {
+        return attempt;
+    }
+
+    /** Commits a root without a rollback, unless the attempt has one. */
+    void beginAsPlainRoot() {
+        beginning.lock();
+        try {
+            if (!attempt.ask(Attempt::hasBegun)) {
+                String id = attempt.rootId();
+                String key = Objects.requireNonNullElse(call.operation().key(), "");
+                Object unused = attempt.begin(new Intent(
+                        id,
+                        id,
+                        call.operation().name(),
+                        call.id(),
+                        false,
+                        key,
+                        attempt.locks.of(call.context()),
+                        "",
+                        "",
+                        false,
+                        Duration.ZERO));
+            }
+        } finally {
+            beginning.unlock();
+        }
+    }
+
+    /** A retry must not run if the earlier try may have succeeded. */
+    @Override
+    public @Nullable Result beforeBody() {
+        if (attempt.ask(Attempt::verdict) != Attempt.Verdict.OPEN) {
+            throw attempt.refusal(null);
+        }
+        return null;
+    }
+
+    @Override
+    public void succeedIn(Journal.Transaction transaction, @Nullable Object result) {
+        if (ownTransaction != null || !attempt.ask(Attempt::hasBegun)) {
+            return;
+        }
+        String json = toJson.apply(result);
+        if (!call.beginCommit()) {
+            throw call.context().cancellation() instanceof RuntimeException cancellation
+                    ? cancellation
+                    : new CancellationException("The operation " + call.id() + " was cancelled before its commit.");
+        }
+        ownTransaction = transaction;
+        committedValue = result;
+        transaction.beforeCommit(attempt::ensureNotAborted);
+        attempt.succeedIn(transaction, attempt.success(json));
+    }
+
+    @Override
+    public Result afterBody(Result result) {
+        if (!attempt.ask(Attempt::hasBegun)) {
+            return result;
+        }
+        Journal.Transaction own = ownTransaction;
+        ownTransaction = null;
+        try {
+            return own == null ? succeed(result) : own.isOver() ? afterOwnTransaction(result) : result;
+        } catch (RuntimeException | Error failure) {
+            return new Result(null, failure);
+        }
+    }
+
+    private Result succeed(Result result) {
+        Journal.Transaction around = call.isAsync() ? null : parts.journal().transaction();
+        if (around != null) {
+            // The caller may catch our exception
+            around.beforeCommit(attempt::ensureNotAborted);
+        }
+        if (result.failure() != null || call.context().isCancelled()) {
+            return result;
+        }
+        String json = toJson.apply(result.value());
+        if (!call.beginCommit()) {
+            return result;
+        }
+        End success = attempt.success(json);
+        if (around != null && around.canWrite()) {
+            attempt.succeedIn(around, success);
+        } else if (call.isInTransaction()) {
+            postponed = success;
+        } else {
+            succeedAlone(success);
+        }
+        return result;
+    }
+
+    /** Keeps trying while the operation has time, so that it survives a short outage. */
+    private void succeedAlone(End success) {
+        Duration limit =
+                call.context().remaining().orElse(parts.context().settings().lease());
+        long deadline = parts.context().time().nanos() + limit.toNanos();
+        Exception last = null;
+        while (true) {
+            try {
+                attempt.succeed(success);
+            } catch (RuntimeException failure) {
+                last = failure;
+            }
+            if (attempt.ask(Attempt::verdict) == Attempt.Verdict.SUCCESS) {
+                return;
+            }
+            if (attempt.ask(Attempt::isDecided) || parts.context().time().nanos() >= deadline || !pause()) {
+                throw attempt.refusal(last);
+            }
+        }
+    }
+
+    private boolean pause() {
+        try {
+            parts.context().sleep(RETRY_PAUSE);
+            return true;
+        } catch (InterruptedException interrupted) {
+            InterruptibleThread.interruptAgain();
+            return false;
+        }
+    }
+
+    /** The verdict counts, whatever the commit has returned or thrown. */
+    private Result afterOwnTransaction(Result result) {
+        try {
+            attempt.learnVerdict();
+        } catch (RuntimeException noAnswer) {
+            throw attempt.refusal(Objects.requireNonNullElse(result.failure(), noAnswer));
+        }
+        Attempt.Verdict verdict = attempt.ask(Attempt::verdict);
+        if (verdict == Attempt.Verdict.SUCCESS) {
+            if (result.failure() == null) {
+                return result;
+            }
+            log.warn(
+                    "The operation {} has succeeded, as its transaction was committed before this failure",
+                    call.id(),
+                    result.failure());
+            return new Result(committedValue, null);
+        }
+        if (verdict != Attempt.Verdict.OPEN) {
+            throw result.failure() instanceof DurableOperationException same ? same : attempt.refusal(result.failure());
+        }
+        if (result.failure() == null) {
+            throw new DurableOperationException(
+                    DurableOperationException.Reason.ABORTED,
+                    "The operation " + call.id()
+                            + " is undone, as its transaction was rolled back. Throw an exception to tell the caller why.",
+                    null);
+        }
+        return result;
+    }
+
+    @Override
+    public void ended() {
+        try {
+            parts.closings().close(attempt, postponed != null && call.hasSucceeded() ? postponed : null);
+        } finally {
+            attempt.locks.release();
+        }
+    }
+
+    @Override
+    public String attemptId() {
+        return attempt.rootId();
+    }
+}

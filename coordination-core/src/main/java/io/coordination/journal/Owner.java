@@ -1,0 +1,138 @@
+package io.coordination.journal;
+
+import io.coordination.runtime.SecureNonces;
+import io.coordination.runtime.SerialTask;
+import io.coordination.time.Moment;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+
+/** This process as the owner of attempts: its lease, and the attempts that it runs or undoes now. Safe for any thread. */
+final class Owner {
+
+    /** Random, so that nothing depends on a node id. */
+    final String id = new SecureNonces().hex().substring(0, 20);
+
+    final LongAdder recovered = new LongAdder();
+    final LongAdder storedResults = new LongAdder();
+    final LongAdder refused = new LongAdder();
+
+    private final JournalContext context;
+    private final OwnerLease lease;
+    private final SerialTask heartbeat;
+    private final AtomicLong attempts = new AtomicLong();
+    private final Map<String, CompletableFuture<Boolean>> atWork = new ConcurrentHashMap<>();
+
+    Owner(JournalContext context) {
+        this.context = context;
+        this.lease = new OwnerLease(context.settings().lease());
+        this.heartbeat = context.task("The lease of durable operations", this::beat);
+    }
+
+    void start() {
+        heartbeat.request();
+    }
+
+    void close() {
+        Object unused = heartbeat.stop();
+    }
+
+    private void beat() {
+        heartbeat.requestAfter(context.settings().pollInterval());
+        renew();
+    }
+
+    private void renew() {
+        Moment sent = context.time().now();
+        try {
+            context.journal().get().renew(id, context.settings().lease());
+        } catch (RuntimeException failure) {
+            synchronized (lease) {
+                lease.failed();
+            }
+            throw failure;
+        }
+        Moment now = context.time().now();
+        synchronized (lease) {
+            lease.renewed(sent, now);
+        }
+    }
+
+    /** Renews the lease if it has ended, as others would take new work over at once. Returns a mark for {@link #isUnbroken}. */
+    long holdLease() {
+        Moment now = context.time().now();
+        synchronized (lease) {
+            if (lease.isHeld(now)) {
+                return lease.period();
+            }
+        }
+        start();
+        renew();
+        synchronized (lease) {
+            return lease.period();
+        }
+    }
+
+    boolean isUnbroken(long mark) {
+        Moment now = context.time().now();
+        synchronized (lease) {
+            return lease.isUnbroken(mark, now);
+        }
+    }
+
+    /** Whether this process may take over an attempt, unless its owner is another one that lives. */
+    boolean mayTakeOver(String attempt, String owner) {
+        Moment now = context.time().now();
+        synchronized (lease) {
+            return !atWork.containsKey(attempt) && (owner.isEmpty() || owner.equals(id) || lease.maySuspectOthers(now));
+        }
+    }
+
+    /** Whether no process works on an open attempt. */
+    boolean isOrphan(StoredAttempt attempt) {
+        StoredStep root = attempt.root();
+        String owner = root.progress().owner();
+        return (!root.isOwnerAlive() || owner.equals(id)) && mayTakeOver(Intent.attemptOf(root.id()), owner);
+    }
+
+    /** Returns the id of a new attempt, at which this process works until {@link #leave}. */
+    String newAttempt() {
+        String attempt = id + HexFormat.of().toHexDigits(attempts.incrementAndGet(), 12);
+        boolean unused = enter(attempt);
+        return attempt;
+    }
+
+    /** Returns false if this process works on the attempt already. */
+    boolean enter(String attempt) {
+        return atWork.putIfAbsent(attempt, new CompletableFuture<>()) == null;
+    }
+
+    void leave(String attempt) {
+        CompletableFuture<Boolean> left = atWork.remove(attempt);
+        if (left != null) {
+            left.complete(true);
+        }
+    }
+
+    /** Waits until this process no longer works on an attempt. Returns false if the time is up first. */
+    boolean awaitLeft(String attempt, Duration timeout) throws InterruptedException {
+        CompletableFuture<Boolean> left = atWork.get(attempt);
+        try {
+            return left == null || left.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException | TimeoutException stillAtWork) {
+            return false;
+        }
+    }
+
+    Set<String> attemptsAtWork() {
+        return Set.copyOf(atWork.keySet());
+    }
+}

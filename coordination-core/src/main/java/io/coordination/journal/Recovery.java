@@ -1,0 +1,217 @@
+package io.coordination.journal;
+
+import io.coordination.operation.InterceptedCall;
+import io.coordination.operation.Operation;
+import io.coordination.operation.OperationContext;
+import io.coordination.operation.OperationOptions;
+import io.coordination.operation.Priority;
+import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.SerialTask;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/** Looks for attempts that no living process works on, and undoes a bounded number of them at a time. Safe for any thread. */
+final class Recovery {
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.operation");
+
+    /** Of the operations in which rollbacks of a takeover run. */
+    private static final String NAME = "recovery";
+
+    private static final int PAGE_SIZE = 200;
+
+    /** Attempts that an instance could not read are read again, so many at each poll. */
+    private static final int UNKNOWN_PAGE_SIZE = 20;
+
+    /** A caller waits no longer for the rollbacks of others. */
+    static final Duration CALLERS_WAIT = Duration.ofSeconds(30);
+
+    private final JournalContext context;
+    private final Owner owner;
+    private final Definitions definitions;
+    private final Takeover takeover;
+    private final SerialTask surveying;
+    private final SerialTask scanning;
+    private final SerialTask cleaning;
+    private final Semaphore slots;
+    private final Set<String> started = ConcurrentHashMap.newKeySet();
+    private volatile boolean isRunning;
+    private volatile Journal.Survey survey = new Journal.Survey(Set.of(), 0, 0, 0);
+    private String lastUnknown = "";
+
+    Recovery(JournalContext context, Owner owner, Definitions definitions, Takeover takeover) {
+        this.context = context;
+        this.owner = owner;
+        this.definitions = definitions;
+        this.takeover = takeover;
+        this.slots = new Semaphore(context.settings().recoveryConcurrency());
+        this.surveying = context.task("The count of durable operations", this::survey);
+        this.scanning = context.task("The recovery of durable operations", this::scan);
+        this.cleaning = context.task("The retention of durable operations", this::cleanUp);
+    }
+
+    void start() {
+        isRunning = true;
+        poll();
+    }
+
+    void stop() {
+        isRunning = false;
+    }
+
+    /** Looks now, and from then on regularly. */
+    void poll() {
+        if (isRunning && !definitions.isEmpty()) {
+            owner.start();
+            surveying.request();
+            scanning.request();
+            cleaning.requestAfter(context.settings().pollInterval());
+        }
+    }
+
+    Journal.Survey lastSurvey() {
+        return survey;
+    }
+
+    private void survey() {
+        if (isRunning) {
+            surveying.requestAfter(context.settings().pollInterval());
+            survey = context.journal().get().survey();
+            definitions.addLockNames(survey.lockNames());
+        }
+    }
+
+    private void cleanUp() {
+        if (isRunning) {
+            boolean hasMore = context.journal().get().cleanUp();
+            cleaning.requestAfter(
+                    hasMore ? Duration.ZERO : context.settings().lease().dividedBy(2));
+        }
+    }
+
+    private void scan() {
+        if (isRunning) {
+            scanning.requestAfter(context.settings().pollInterval());
+            String last = "";
+            do {
+                last = scanPage(Progress.State.OPEN, last, PAGE_SIZE);
+            } while (!last.isEmpty() && isRunning);
+            lastUnknown = scanPage(Progress.State.UNKNOWN, lastUnknown, UNKNOWN_PAGE_SIZE);
+        }
+    }
+
+    /** Returns where the next page begins; empty after the last one. */
+    private String scanPage(Progress.State state, String after, int size) {
+        // An attempt that ends during the query is no orphan
+        Set<String> own = owner.attemptsAtWork();
+        Map<String, String> page = context.journal().get().due(state, owner.id, after, size + own.size());
+        String last = "";
+        for (Map.Entry<String, String> root : page.entrySet()) {
+            last = root.getKey();
+            String attempt = Intent.attemptOf(last);
+            if (isRunning
+                    && !own.contains(attempt)
+                    && owner.mayTakeOver(attempt, root.getValue())
+                    && started.add(attempt)) {
+                slots.acquireUninterruptibly();
+                start(attempt);
+            }
+        }
+        return page.size() < size + own.size() ? "" : last;
+    }
+
+    private void start(String attempt) {
+        Runnable end = () -> {
+            started.remove(attempt);
+            slots.release();
+        };
+        try {
+            context.workers().execute(() -> {
+                try {
+                    recover(attempt);
+                } catch (InterruptedException | RuntimeException failure) {
+                    log.debug("The attempt {} was not recovered, and is found again", attempt, failure);
+                } finally {
+                    end.run();
+                }
+            });
+        } catch (RuntimeException | Error noThread) {
+            end.run();
+            throw noThread;
+        }
+    }
+
+    /** In a turn with the operation's key. It overtakes waiting operations. */
+    private void recover(String id) throws InterruptedException {
+        StoredAttempt attempt = context.read(id);
+        if (isRunning
+                && attempt.isOpen()
+                && !attempt.isWaiting()
+                && owner.isOrphan(attempt)
+                && takeover.closeWithoutRollback(attempt) == null) {
+            Operation<String> recovery =
+                    operation(() -> takeover.undoOrphan(attempt)).withPriority(Priority.CRITICAL);
+            String key = attempt.root().intent().key();
+            Object unused = context.executor().get().execute(key.isEmpty() ? recovery : recovery.withKey(key));
+        }
+    }
+
+    private static <T extends @Nullable Object> Operation<T> operation(Callable<T> work) {
+        return Operation.<T>of(NAME, running -> {
+                    InterceptedCall call = InterceptedCall.of(running);
+                    if (call != null) {
+                        call.markAsRollback();
+                    }
+                    return work.call();
+                })
+                .withOptions(options -> OperationOptions.defaults().withTimeout(null));
+    }
+
+    /** Recovers an orphan for a caller that needs its id. Returns whether it is closed. */
+    boolean recoverFor(OperationContext caller, StoredAttempt attempt) throws InterruptedException {
+        String problem = takeover.closeWithoutRollback(attempt);
+        if (problem != null) {
+            return problem.isEmpty();
+        }
+        try {
+            return runFor(caller, () -> takeover.undoOrphan(attempt))
+                    .get(CALLERS_WAIT.toSeconds(), TimeUnit.SECONDS)
+                    .isEmpty();
+        } catch (ExecutionException | TimeoutException failure) {
+            log.debug(
+                    "The operation {} was not recovered",
+                    attempt.root().intent().operationId(),
+                    failure);
+            return false;
+        }
+    }
+
+    /** Runs rollbacks on another thread, which has neither the transaction nor the user of the caller. */
+    private <T extends @Nullable Object> CompletableFuture<T> runFor(OperationContext caller, Callable<T> work) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        context.workers().execute(() -> {
+            try {
+                result.complete(inTurnOf(caller, work));
+            } catch (Exception | Error failure) {
+                result.completeExceptionally(failure);
+            }
+        });
+        return result;
+    }
+
+    /** A rollback may call operations, and the waiting caller may have the only slot. So it runs in the caller's turn, if there is one. */
+    static <T extends @Nullable Object> T inTurnOf(@Nullable OperationContext caller, Callable<T> work)
+            throws Exception {
+        return caller == null ? work.call() : caller.execute(operation(work));
+    }
+}

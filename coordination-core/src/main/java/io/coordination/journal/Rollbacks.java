@@ -1,0 +1,171 @@
+package io.coordination.journal;
+
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseFrame;
+import io.coordination.lock.LeaseLostException;
+import io.coordination.lock.Resource;
+import io.coordination.operation.BodyOutcome;
+import io.coordination.operation.RollbackContext;
+import io.coordination.operation.RollbackReport;
+import io.coordination.runtime.Observers;
+import io.coordination.runtime.RunningBody;
+import io.coordination.runtime.SanitizingLogger;
+import io.coordination.time.Scheduler;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/** Runs the rollbacks of stored steps, with the arguments and results that the journal has. */
+record Rollbacks(JournalContext context, Definitions definitions) {
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.operation");
+
+    /** A step that this instance can undo. */
+    record Readable(
+            StoredStep step,
+            DurableRollback<List<@Nullable Object>> rollback,
+            List<@Nullable Object> arguments,
+            @Nullable Object result) {}
+
+    /** This instance cannot undo a step. The message says why, and what to do. */
+    static final class UnreadableException extends Exception {
+
+        private static final long serialVersionUID = 1L;
+
+        UnreadableException(String message, @Nullable Throwable cause) {
+            super(message, cause);
+        }
+    }
+
+    /** Reads the steps that are to be undone, in that order. */
+    List<Readable> read(StoredAttempt attempt) throws UnreadableException {
+        List<Readable> steps = new ArrayList<>();
+        for (StoredStep step : attempt.unkept()) {
+            steps.add(read(step));
+        }
+        return steps;
+    }
+
+    private Readable read(StoredStep step) throws UnreadableException {
+        String name = step.intent().name();
+        Definition definition = definitions.find(name);
+        DurableRollback<List<@Nullable Object>> rollback = definition == null ? null : definition.rollback();
+        if (definition == null || rollback == null) {
+            throw new UnreadableException(
+                    "This version has no rollback for the operation \"" + name
+                            + "\". Start a version that has one, or add the name to formerNames.",
+                    null);
+        }
+        End end = step.end();
+        try {
+            return new Readable(
+                    step,
+                    rollback,
+                    definition.readArguments(step.intent().arguments()),
+                    definition.readResult(end == null ? "" : end.result()));
+        } catch (RuntimeException unfit) {
+            // The message of the cause may quote arguments
+            throw new UnreadableException(
+                    "The stored arguments or result of the operation \"" + name
+                            + "\" do not fit the types of this version. Start a version that can read them.",
+                    unfit);
+        }
+    }
+
+    /**
+     * Runs one rollback on the calling thread, and interrupts it at its time-out. Returns an empty text, or why it has failed.
+     *
+     * @param timedOut learns of the time-out, on another thread
+     */
+    String run(Readable readable, Map<Resource, Lease> held, int tries, Consumer<String> timedOut) {
+        Intent intent = readable.step().intent();
+        RollbackContext given = contextOf(readable, held, tries);
+        long began = context.time().nanos();
+        RunningBody running = new RunningBody();
+        AtomicBoolean isLate = new AtomicBoolean();
+        Scheduler.Scheduled timeout = context.after(intent.rollbackTimeout(), () -> {
+            isLate.set(true);
+            running.interrupt();
+            timedOut.accept(
+                    "The rollback of \"" + intent.name() + "\" has not ended within " + intent.rollbackTimeout() + ".");
+        });
+        Throwable failure = null;
+        try {
+            runUnder(List.copyOf(held.values()), () -> {
+                readable.rollback().undo(readable.arguments(), given);
+                return given;
+            });
+        } catch (Exception | Error failed) {
+            failure = failed;
+            log.error("The rollback of {} failed, try {}", intent.operationId(), tries, failed);
+        } finally {
+            timeout.cancel();
+            running.leave();
+        }
+        RollbackReport report = new RollbackReport(
+                intent.operationId(),
+                intent.name(),
+                1,
+                Duration.ofNanos(context.time().nanos() - began),
+                isLate.get(),
+                failure);
+        new Observers<>(context.observers().get()).tell(observer -> observer.rolledBack(report));
+        return failure == null ? "" : problem(intent.name(), failure);
+    }
+
+    private static RollbackContext contextOf(Readable readable, Map<Resource, Lease> held, int tries) {
+        StoredStep step = readable.step();
+        Intent intent = step.intent();
+        End end = step.end();
+        boolean hasReturned = end != null && (end.isSuccess() || !end.result().isEmpty());
+        return new RollbackContext(
+                intent.operationId(),
+                intent.name(),
+                hasReturned ? RollbackContext.Reason.OUTER_FAILED : RollbackContext.Reason.CANCELLED,
+                hasReturned ? BodyOutcome.SUCCEEDED : BodyOutcome.FAILED,
+                new DurableOperationException(
+                        DurableOperationException.Reason.ABORTED,
+                        "The instance " + step.nodeId() + " has left the operation " + intent.operationId() + " open.",
+                        null),
+                readable.result(),
+                tries,
+                intent.locks().isEmpty()
+                        ? held.values().stream().findFirst().orElse(null)
+                        : held.get(intent.locks().get(0)),
+                intent.attemptId());
+    }
+
+    static String problem(String name, Throwable failure) {
+        return "The rollback of \"" + name + "\" has failed: " + failure;
+    }
+
+    /** Runs work in the frames of leases. The first lease is the current one. */
+    static void runUnder(List<Lease> leases, Callable<?> work) throws Exception {
+        Deque<LeaseFrame> frames = new ArrayDeque<>();
+        try {
+            for (int i = leases.size() - 1; i >= 0; i--) {
+                frames.push(leases.get(i).enter());
+            }
+            Object unused = work.call();
+        } finally {
+            frames.forEach(Rollbacks::leave);
+        }
+        leases.forEach(Lease::ensureHeld);
+    }
+
+    private static void leave(LeaseFrame frame) {
+        try {
+            frame.close();
+        } catch (LeaseLostException lost) {
+            log.debug("A lease was lost during a rollback, which therefore counts as failed", lost);
+        }
+    }
+}

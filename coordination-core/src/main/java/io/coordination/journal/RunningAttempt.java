@@ -1,0 +1,203 @@
+package io.coordination.journal;
+
+import io.coordination.lock.Resource;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Connects the {@link Attempt} of a running operation with the journal. Safe for any thread. */
+final class RunningAttempt {
+
+    /** As many as the executor can undo. */
+    private static final int MAXIMUM_STEPS = 10_000;
+
+    final String id;
+
+    private final Parts parts;
+    private final String operationId;
+    private final Attempt state;
+    private final AtomicInteger positions = new AtomicInteger();
+    private final Map<String, BooleanSupplier> nestedOutcomes = new ConcurrentHashMap<>();
+    private volatile long leaseMark;
+
+    /** The transaction that has the verdict; null if none was written in one. */
+    private volatile Journal.@Nullable Transaction transaction;
+
+    private volatile String problem = "";
+
+    final AttemptLocks locks;
+
+    RunningAttempt(Parts parts, String operationId) {
+        this.parts = parts;
+        this.operationId = operationId;
+        this.id = parts.owner().newAttempt();
+        this.state = new Attempt(id);
+        this.locks = new AttemptLocks(parts.context().locks().get());
+    }
+
+    String rootId() {
+        return state.rootId();
+    }
+
+    /** @param hasSucceeded tells whether the step and all steps around it have succeeded */
+    String addNestedStep(BooleanSupplier hasSucceeded) {
+        int position = positions.incrementAndGet();
+        if (position > MAXIMUM_STEPS) {
+            throw new DurableOperationException(
+                    DurableOperationException.Reason.NOT_STORABLE,
+                    "The operation " + operationId + " must have at most " + MAXIMUM_STEPS
+                            + " durable steps. Split it into several operations.",
+                    null);
+        }
+        String stepId = Intent.idOf(id, position);
+        nestedOutcomes.put(stepId, hasSucceeded);
+        return stepId;
+    }
+
+    boolean hasSucceeded(String nestedStep) {
+        BooleanSupplier outcome = nestedOutcomes.get(nestedStep);
+        return outcome != null && outcome.getAsBoolean();
+    }
+
+    /** Commits an intent. Returns null if the body may run, or else the step that has its operation id. */
+    @Nullable
+    String begin(Intent intent) {
+        if (intent.isRoot()) {
+            leaseMark = parts.owner().holdLease();
+        }
+        parts.definitions()
+                .addLockNames(intent.locks().stream().map(Resource::name).toList());
+        tell(attempt -> attempt.writes(intent));
+        String holder = parts.journal().begin(intent, parts.owner().id);
+        if (!holder.equals(intent.id())) {
+            tell(attempt -> attempt.isDuplicate(intent.id()));
+            return holder;
+        }
+        if (!intent.isRoot()) {
+            // A takeover reads the steps after it has committed the verdict. So one of the two sees the other's write.
+            readRoot();
+        }
+        if (!ask(attempt -> attempt.begins(intent.id()))) {
+            if (!intent.isRoot()) {
+                parts.journal().write(List.of(new Change(intent, Change.Kind.DELETE)));
+            }
+            throw refusal(null);
+        }
+        return null;
+    }
+
+    void readRoot() {
+        StoredStep root = parts.journal().step(rootId());
+        tell(attempt -> attempt.read(root));
+    }
+
+    /** Finds out the verdict, unless that is known. Throws if the journal does not answer, or a transaction may still commit it. */
+    void learnVerdict() {
+        Journal.Transaction carrier = transaction;
+        if (ask(Attempt::isDecided)) {
+            return;
+        }
+        if (carrier == null || ask(Attempt::verdict) != Attempt.Verdict.IN_TRANSACTION) {
+            readRoot();
+        } else if (carrier.isCommitted()) {
+            tell(attempt -> attempt.decided(true));
+        } else if (!carrier.isOver() || parts.journal().isEnding(rootId())) {
+            throw refusal(null);
+        } else {
+            StoredStep root = parts.journal().step(rootId());
+            tell(attempt -> attempt.readAfterTransaction(root));
+        }
+    }
+
+    End success(String result) {
+        // Asked first, as the executor has a lock of its own
+        Set<String> succeeded =
+                nestedOutcomes.keySet().stream().filter(this::hasSucceeded).collect(Collectors.toSet());
+        return ask(attempt -> attempt.success(result, succeeded::contains));
+    }
+
+    /** Inserts the verdict in a transaction, which must not commit if this throws. */
+    void succeedIn(Journal.Transaction carrier, End success) {
+        if (!ask(attempt -> attempt.sends(success, Attempt.Verdict.IN_TRANSACTION))) {
+            throw refusal(null);
+        }
+        transaction = carrier;
+        if (!carrier.end(success)) {
+            tell(attempt -> attempt.decided(false));
+            throw refusal(null);
+        }
+    }
+
+    /** Commits the verdict on its own. It may be repeated until the attempt is decided. */
+    void succeed(End success) {
+        Object unused = ask(attempt -> attempt.sends(success, Attempt.Verdict.UNANSWERED));
+        End verdict = ask(Attempt::isDecided) ? null : parts.journal().end(success);
+        if (verdict != null && parts.owner().isUnbroken(leaseMark)) {
+            tell(attempt -> attempt.decided(verdict.isSuccess()));
+        } else if (verdict != null) {
+            // After a pause that is longer than the retention, an abort has been deleted with the root
+            readRoot();
+        }
+    }
+
+    void ensureNotAborted() {
+        try {
+            if (ask(Attempt::hasBegun) && !parts.owner().isUnbroken(leaseMark)) {
+                readRoot();
+            }
+        } catch (RuntimeException failure) {
+            throw DurableOperationException.unavailable(
+                    "The operation " + operationId + " cannot commit after the end of its lease", failure);
+        }
+        if (ask(Attempt::isTakenOver)) {
+            throw refusal(null);
+        }
+    }
+
+    /** The exception for an attempt that is taken over, or whose verdict is unknown. */
+    DurableOperationException refusal(@Nullable Throwable cause) {
+        return ask(Attempt::verdict) == Attempt.Verdict.ABORTED
+                ? new DurableOperationException(
+                        DurableOperationException.Reason.ABORTED,
+                        "The operation " + operationId
+                                + " is undone, as this instance was taken for dead or has lost the lock. Call it again.",
+                        cause)
+                : new DurableOperationException(
+                        DurableOperationException.Reason.OUTCOME_UNKNOWN,
+                        "The database has not confirmed the success of the operation " + operationId
+                                + ". It has either succeeded, or will be undone. If it has an id, call it again with that id.",
+                        cause);
+    }
+
+    void rollbackFailed(String name, Throwable failure) {
+        problem = Rollbacks.problem(name, failure);
+    }
+
+    /** Empty unless a rollback has failed in this process. */
+    String problem() {
+        return problem;
+    }
+
+    String operationId() {
+        return operationId;
+    }
+
+    <T> T ask(Function<Attempt, T> question) {
+        synchronized (state) {
+            return question.apply(state);
+        }
+    }
+
+    void tell(Consumer<Attempt> event) {
+        synchronized (state) {
+            event.accept(state);
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package io.coordination.lock;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
+
+/** Passes new leases to their callers after the check of the {@link LeaseGuard}, if there is one. Re-entry needs no check. */
+record GuardedLeases(@Nullable LeaseGuard guard) {
+
+    /** @param lease a handle, or a group of handles; the caller releases it after an exception */
+    void await(Lease lease) throws InterruptedException {
+        CompletableFuture<?> check = check(lease);
+        try {
+            if (check != null) {
+                check.get();
+            }
+        } catch (ExecutionException failed) {
+            throw failed.getCause() instanceof RuntimeException refusal ? refusal : new IllegalStateException(failed);
+        }
+    }
+
+    /** Completes the result with the lease, or releases the lease. */
+    void complete(CompletableFuture<Lease> result, Lease lease) {
+        CompletableFuture<?> check = check(lease);
+        if (check == null) {
+            complete(result, lease, null);
+        } else {
+            Object unused = check.whenComplete((done, failure) -> complete(result, lease, failure));
+        }
+    }
+
+    private static void complete(CompletableFuture<Lease> result, Lease lease, @Nullable Throwable failure) {
+        if (failure != null) {
+            lease.close();
+            result.completeExceptionally(failure);
+        } else if (!result.complete(lease)) {
+            lease.close();
+        }
+    }
+
+    private @Nullable CompletableFuture<?> check(Lease lease) {
+        if (guard == null) {
+            return null;
+        }
+        if (lease instanceof LeaseHandle) {
+            return needsCheck(guard, lease) ? guard.check(List.of(lease)) : null;
+        }
+        List<Lease> all = List.copyOf(lease.byResource().values());
+        return all.stream().anyMatch(each -> needsCheck(guard, each)) ? guard.check(all) : null;
+    }
+
+    private static boolean needsCheck(LeaseGuard guard, Lease lease) {
+        return guard.guards(lease.resource().name())
+                && lease instanceof LeaseHandle handle
+                && handle.grant().hasOneHandle();
+    }
+}

@@ -1,0 +1,204 @@
+package io.coordination.jdbc;
+
+import io.coordination.jdbc.ConnectionPool.Purpose;
+import io.coordination.jdbc.Dialect.Commit;
+import io.coordination.journal.Change;
+import io.coordination.journal.End;
+import io.coordination.journal.Intent;
+import io.coordination.journal.Journal;
+import io.coordination.journal.JournalSettings;
+import io.coordination.journal.Progress;
+import io.coordination.journal.StoredStep;
+import io.coordination.lock.Resource;
+import io.coordination.runtime.Workers;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
+
+/**
+ * The journal of durable operations, in the database of the application's transactions. It uses up to three connections of its own, so that a full
+ * pool delays neither intents nor its lease. Concurrent calls of one kind share a statement.
+ *
+ * <p>Threads: any.
+ */
+public final class JdbcJournal implements Journal, AutoCloseable {
+
+    private static final int BATCH_SIZE = 200;
+    private static final int READ_BATCH_SIZE = 32;
+
+    /** A batch of large values must fit into one packet of MariaDB. */
+    private static final int BYTES_IN_BATCH = 8 << 20;
+
+    private final DedicatedConnections connections;
+    private final CallersTransaction transaction;
+    private final JournalTables tables;
+    private final JournalInserts inserts;
+    private final JournalChanges changes;
+    private final JournalQueries queries;
+    private final Batches<Map.Entry<String, Duration>, Boolean> renewals;
+    private final Batches<JournalInserts.Owned, String> intents;
+    private final Batches<End, End> successes;
+
+    /** Apart from the successes, as they may wait for the transaction of a paused owner. */
+    private final Batches<End, End> aborts;
+
+    private final Batches<JournalQueries.Range, List<StoredStep>> reads;
+    private final Batches<Collection<Resource>, List<String>> lockReads;
+    private final Batches<JournalChanges.Replacement, Boolean> replacements;
+    private final Batches<List<Change>, Boolean> writes;
+    private final Batches<String, Optional<String>> idReads;
+    private final Batches<String, Boolean> probes;
+
+    /** Opens nothing yet. */
+    public JdbcJournal(DataSource dataSource, JournalTable table, String nodeId, JournalSettings settings) {
+        connections = DedicatedConnections.forOperations(dataSource, table);
+        transaction = new CallersTransaction(dataSource);
+        tables = new JournalTables(table, nodeId, connections);
+        inserts = new JournalInserts(tables);
+        changes = new JournalChanges(tables, settings.retention());
+        queries = new JournalQueries(tables);
+        Executor workers = Workers.onDemand("coordination-journal");
+        int size = Math.min(BATCH_SIZE, BYTES_IN_BATCH / settings.maximumSize());
+        renewals = new Batches<>(workers, Integer.MAX_VALUE, batch -> {
+            Set.copyOf(batch).forEach(lease -> changes.renew(lease.getKey(), lease.getValue()));
+            return lease -> true;
+        });
+        intents = new Batches<>(workers, size, inserts::begin);
+        successes = new Batches<>(workers, size, batch -> inserts.end(Purpose.RENEWAL, batch));
+        aborts = new Batches<>(workers, size, batch -> inserts.end(Purpose.OTHER, batch));
+        reads = new Batches<>(workers, READ_BATCH_SIZE, queries::steps);
+        lockReads = new Batches<>(workers, BATCH_SIZE, queries::attemptsUnder);
+        idReads = new Batches<>(workers, BATCH_SIZE, batch -> {
+            Map<String, String> holders = tables.separately(
+                    Purpose.RENEWAL, Commit.MAY_BE_LOST, statements -> inserts.holders(statements, batch));
+            return callId -> Optional.ofNullable(holders.get(callId));
+        });
+        probes = new Batches<>(workers, 1, batch -> {
+            inserts.awaitEnd(batch.get(0));
+            return stepId -> true;
+        });
+        replacements = new Batches<>(workers, READ_BATCH_SIZE, changes::replace);
+        writes = new Batches<>(workers, BATCH_SIZE, batch -> {
+            changes.write(batch.stream().flatMap(List::stream).toList());
+            return written -> true;
+        });
+    }
+
+    /**
+     * Checks the database and the tables.
+     *
+     * @throws IllegalStateException if they cannot be used
+     * @throws DataAccessException if the database does not answer
+     */
+    public void check() {
+        tables.check();
+    }
+
+    @Override
+    public void renew(String owner, Duration lease) {
+        boolean unused = renewals.send(Map.entry(owner, lease));
+    }
+
+    @Override
+    public String begin(Intent intent, String owner) {
+        return intents.send(new JournalInserts.Owned(intent, owner));
+    }
+
+    @Override
+    public @Nullable String stepWithId(String name, String operationId) {
+        return idReads.send(tables.rows.callId(name, operationId)).orElse(null);
+    }
+
+    @Override
+    public @Nullable End end(End end) {
+        try {
+            return (end.isSuccess() ? successes : aborts).send(end);
+        } catch (DataAccessException failure) {
+            if (SqlErrors.isBusy(failure)) {
+                return null;
+            }
+            throw failure;
+        }
+    }
+
+    @Override
+    public boolean isEnding(String stepId) {
+        try {
+            boolean unused = probes.send(stepId);
+            return false;
+        } catch (DataAccessException failure) {
+            if (SqlErrors.isBusy(failure)) {
+                return true;
+            }
+            throw failure;
+        }
+    }
+
+    @Override
+    public @Nullable Transaction transaction() {
+        return JournalTransaction.current(transaction, inserts);
+    }
+
+    @Override
+    public @Nullable StoredStep step(String stepId) {
+        return reads.send(new JournalQueries.Range(stepId, stepId)).stream()
+                .findFirst()
+                .orElse(null);
+    }
+
+    @Override
+    public List<StoredStep> steps(String attempt) {
+        return reads.send(
+                new JournalQueries.Range(Intent.idOf(attempt, 0), Intent.idOf(attempt, Intent.LAST_POSITION)));
+    }
+
+    @Override
+    public boolean replace(String rootId, Progress expected, Progress next) {
+        return replacements.send(new JournalChanges.Replacement(rootId, expected, next));
+    }
+
+    @Override
+    public void write(List<Change> all) {
+        boolean unused = all.isEmpty() || writes.send(all);
+    }
+
+    @Override
+    public List<String> attemptsUnder(Collection<Resource> locks) {
+        return lockReads.send(locks);
+    }
+
+    @Override
+    public Map<String, String> due(Progress.State state, String owner, String after, int maximum) {
+        return queries.due(state, owner, after, maximum);
+    }
+
+    @Override
+    public Survey survey() {
+        return queries.survey();
+    }
+
+    @Override
+    public List<String> stuck(int maximum) {
+        return queries.stuck(maximum);
+    }
+
+    @Override
+    public boolean cleanUp() {
+        write(queries.stepsWithoutRoot().stream()
+                .map(step -> new Change(step.intent(), Change.Kind.DELETE))
+                .toList());
+        return changes.cleanUp();
+    }
+
+    @Override
+    public void close() {
+        connections.close();
+    }
+}

@@ -1,0 +1,166 @@
+package io.coordination.jdbc;
+
+import io.coordination.jdbc.ConnectionPool.Purpose;
+import io.coordination.jdbc.Dialect.Commit;
+import io.coordination.journal.Change;
+import io.coordination.journal.Intent;
+import io.coordination.journal.Progress;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/** Updates and deletes rows of the journal, only by their ids. */
+record JournalChanges(JournalTables tables, Duration retention) {
+
+    private static final int PART_SIZE = 1_000;
+
+    /** A compare-and-set on a root. */
+    record Replacement(String rootId, Progress expected, Progress next) {}
+
+    static <T> List<List<T>> parts(List<T> all) {
+        return IntStream.iterate(0, from -> from < all.size(), from -> from + PART_SIZE)
+                .mapToObj(from -> all.subList(from, Math.min(all.size(), from + PART_SIZE)))
+                .toList();
+    }
+
+    void renew(String owner, Duration lease) {
+        boolean unused = tables.separately(Purpose.RENEWAL, Commit.MAY_BE_LOST, statements -> {
+            Sql expiry = new Sql(statements.dialect.now() + " + ?", Sql.micros(lease));
+            AtomicInteger renewed = statements.count(new Sql("update " + tables.owner + " set expires_at = ")
+                    .add(expiry)
+                    .add(" where id = ?", owner));
+            statements.send();
+            if (renewed.get() == 0) {
+                statements.execute(new Sql("insert into " + tables.owner + " (id, expires_at) values (?, ", owner)
+                        .add(expiry)
+                        .add(")"));
+            }
+            return true;
+        });
+    }
+
+    /** Returns whether each was applied. */
+    Function<Replacement, Boolean> replace(List<Replacement> batch) {
+        Function<Statements, Map<Replacement, AtomicInteger>> body = statements -> {
+            Map<Replacement, AtomicInteger> counts = new IdentityHashMap<>();
+            batch.stream()
+                    .sorted(Comparator.comparing(Replacement::rootId))
+                    .forEach(each -> counts.put(each, statements.count(update(statements.dialect, each))));
+            return counts;
+        };
+        Map<Replacement, AtomicInteger> counts = batch.size() == 1
+                ? tables.separately(Purpose.OTHER, Commit.MAY_BE_LOST, body)
+                : tables.transaction(Purpose.OTHER, Commit.MAY_BE_LOST, body);
+        return each -> Objects.requireNonNull(counts.get(each)).get() == 1;
+    }
+
+    private Sql update(Dialect dialect, Replacement replacement) {
+        Progress next = replacement.next();
+        Progress expected = replacement.expected();
+        return new Sql(
+                "update " + dialect.byId(tables.step)
+                        + " set state = ?, owner = ?, tries = ?, crashes = ?, problem = ?, due_at = " + dialect.now()
+                        + " + ? where id = ? and state = ? and owner = ? and tries = ?",
+                next.state().name(),
+                next.owner(),
+                next.tries(),
+                next.crashes(),
+                JournalRows.problem(next.problem()),
+                Sql.micros(next.dueIn()),
+                replacement.rootId(),
+                expected.state().name(),
+                expected.owner(),
+                expected.tries());
+    }
+
+    void write(List<Change> changes) {
+        boolean unused = tables.transaction(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
+            Dialect dialect = statements.dialect;
+            String closed =
+                    "state = 'CLOSED', owner = '', problem = '', arguments = '', due_at = " + dialect.now() + " + ?";
+            long kept = Sql.micros(retention);
+            update(statements, new Sql("has_rollback = 0"), ids(changes, Change.Kind.UNDONE, Intent::isRoot));
+            update(
+                    statements,
+                    new Sql("has_rollback = 0, call_id = id"),
+                    ids(changes, Change.Kind.UNDONE, step -> !step.isRoot()));
+            update(statements, new Sql(closed, kept), ids(changes, Change.Kind.KEEP, step -> true));
+            update(
+                    statements,
+                    new Sql(closed + ", call_id = id", kept),
+                    ids(changes, Change.Kind.KEEP_WITHOUT_ID, step -> true));
+            deleteSteps(statements, ids(changes, Change.Kind.DELETE, step -> true));
+            delete(
+                    statements,
+                    tables.lock,
+                    changes.stream()
+                            .filter(change -> change.kind() != Change.Kind.UNDONE)
+                            .flatMap(change -> change.step().locks().stream()
+                                    .map(lock -> tables.rows.lockRowId(change.step(), lock)))
+                            .toList());
+            return true;
+        });
+    }
+
+    private static List<String> ids(List<Change> changes, Change.Kind kind, Predicate<Intent> which) {
+        return changes.stream()
+                .filter(change -> change.kind() == kind && which.test(change.step()))
+                .map(change -> change.step().id())
+                .sorted()
+                .toList();
+    }
+
+    private void update(Statements statements, Sql assignments, List<String> ids) {
+        Dialect dialect = statements.dialect;
+        parts(ids)
+                .forEach(part -> statements.execute(new Sql("update " + dialect.byId(tables.step) + " set ")
+                        .add(assignments)
+                        .add(" where ")
+                        .add(dialect.in("id", part))));
+    }
+
+    private void deleteSteps(Statements statements, List<String> ids) {
+        delete(statements, tables.step, ids);
+        delete(statements, tables.end, ids);
+    }
+
+    private static void delete(Statements statements, String table, List<String> ids) {
+        parts(ids).forEach(part -> statements.execute(DurableTables.delete(statements.dialect, table, part)));
+    }
+
+    /** Returns whether more may be left. */
+    boolean cleanUp() {
+        String scope = tables.rows.scope;
+        List<String> expired = tables.query(
+                Purpose.OTHER,
+                dialect -> new Sql(
+                                "select id from " + tables.step
+                                        + " where scope_id = ? and state = 'CLOSED' and due_at < ",
+                                scope)
+                        .add(dialect.statementTime())
+                        .add(" order by scope_id, state, due_at limit " + PART_SIZE),
+                DurableTables::text);
+        List<String> owners = tables.query(
+                Purpose.OTHER,
+                dialect -> new Sql(
+                        "select id from " + tables.owner + " where expires_at < " + dialect.now() + " - ? limit "
+                                + PART_SIZE,
+                        Sql.micros(Duration.ofHours(1))),
+                DurableTables::text);
+        if (!expired.isEmpty() || !owners.isEmpty()) {
+            boolean unused = tables.transaction(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
+                deleteSteps(statements, expired.stream().sorted().toList());
+                delete(statements, tables.owner, owners);
+                return true;
+            });
+        }
+        return expired.size() == PART_SIZE;
+    }
+}

@@ -1,0 +1,173 @@
+package io.coordination.jdbc;
+
+import io.coordination.jdbc.ConnectionPool.Purpose;
+import io.coordination.jdbc.Dialect.Commit;
+import io.coordination.journal.End;
+import io.coordination.journal.Intent;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** Inserts intents and ends. Their unique keys decide between instances. Callers wait for these, so they may use the reserved connection. */
+record JournalInserts(JournalTables tables) {
+
+    /** An intent with the process that runs it. */
+    record Owned(Intent intent, String owner) {}
+
+    /** Returns for each intent the step that has its operation id. */
+    Function<Owned, String> begin(List<Owned> batch) {
+        JournalRows rows = tables.rows;
+        Function<Statements, Map<String, String>> body = statements -> {
+            // In the same order on all instances, so that two batches cannot deadlock
+            Map<String, List<Object>> steps = new TreeMap<>();
+            batch.forEach(
+                    each -> steps.putIfAbsent(rows.callId(each.intent()), rows.ofStep(each.intent(), each.owner())));
+            Map<String, String> holders = insert(
+                    statements,
+                    tables.step + " (" + JournalRows.STEP_COLUMNS + ")",
+                    steps,
+                    callId -> (String) Objects.requireNonNull(steps.get(callId)).get(0),
+                    () -> holders(statements, List.copyOf(steps.keySet())));
+            insertLocks(statements, batch, holders);
+            return holders;
+        };
+        boolean hasLocks =
+                batch.stream().anyMatch(each -> !each.intent().locks().isEmpty());
+        Map<String, String> holders = hasLocks
+                ? tables.transaction(Purpose.RENEWAL, Commit.DURABLE, body)
+                : tables.separately(Purpose.RENEWAL, Commit.DURABLE, body);
+        return each -> Objects.requireNonNull(holders.get(rows.callId(each.intent())));
+    }
+
+    Map<String, String> holders(Statements statements, List<String> callIds) {
+        return byKey(statements.queryNow(
+                new Sql("select call_id, id from " + tables.step + " where ")
+                        .add(statements.dialect.in("call_id", callIds)),
+                (row, index) -> Map.entry(row.getString(1), row.getString(2))));
+    }
+
+    private void insertLocks(Statements statements, List<Owned> batch, Map<String, String> holders) {
+        List<List<Object>> locks = batch.stream()
+                .map(Owned::intent)
+                .filter(step -> !step.locks().isEmpty() && step.id().equals(holders.get(tables.rows.callId(step))))
+                .flatMap(step -> step.locks().stream().map(lock -> tables.rows.ofLock(step, lock)))
+                .toList();
+        try {
+            for (List<List<Object>> part : JournalChanges.parts(locks)) {
+                statements.execute(JournalTables.insert(
+                        statements.dialect, tables.lock + " (id, scope_id, lock_id, root_id, lock_name)", part));
+            }
+        } catch (DuplicateKeyException repeated) {
+            // An earlier call has committed this intent with all its locks
+            if (batch.size() > 1) {
+                throw repeated;
+            }
+        }
+    }
+
+    /** Returns for each end the one that its step has. */
+    Function<End, End> end(Purpose purpose, List<End> batch) {
+        Map<String, End> given = new TreeMap<>();
+        batch.forEach(end -> given.putIfAbsent(end.stepId(), end));
+        Map<String, List<Object>> rows = new TreeMap<>();
+        given.forEach((id, end) -> rows.put(id, JournalRows.ofEnd(end)));
+        Map<String, End> stored = tables.separately(
+                purpose,
+                Commit.DURABLE,
+                statements -> insert(
+                        statements,
+                        endTable(),
+                        rows,
+                        id -> Objects.requireNonNull(given.get(id)),
+                        () -> ends(statements, List.copyOf(given.keySet()))));
+        return end -> Objects.requireNonNull(stored.get(end.stepId()));
+    }
+
+    private Map<String, End> ends(Statements statements, List<String> ids) {
+        return byKey(statements.queryNow(
+                new Sql("select " + JournalRows.END_COLUMNS + " from " + tables.end + " where ")
+                        .add(statements.dialect.in("id", ids)),
+                (row, index) -> Map.entry(row.getString(1), Objects.requireNonNull(JournalRows.end(row)))));
+    }
+
+    /** Waits for a transaction that has inserted the end, and leaves nothing behind. Throws if that takes too long. */
+    void awaitEnd(String stepId) {
+        boolean unused = tables.transaction(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
+            try {
+                statements.execute(JournalTables.insert(
+                        statements.dialect, endTable(), List.of(List.of(stepId, "PROBE", "", ""))));
+            } catch (DuplicateKeyException committed) {
+                return false;
+            }
+            statements.execute(new Sql("delete from " + tables.end + " where id = ? and outcome = 'PROBE'", stepId));
+            return true;
+        });
+    }
+
+    /** Returns false if the step has an end. */
+    boolean endIn(JdbcTemplate transaction, End end) {
+        try {
+            String sql = "insert into " + endTable() + " values (?, ?, ?, ?)"
+                    + Dialect.of(transaction).unlessPresent();
+            return transaction.update(sql, JournalRows.ofEnd(end).toArray()) == 1;
+        } catch (DuplicateKeyException present) {
+            return false;
+        }
+    }
+
+    private String endTable() {
+        return tables.end + " (" + JournalRows.END_COLUMNS + ")";
+    }
+
+    /**
+     * Inserts the rows whose keys are free. Returns the value that each key has afterwards.
+     *
+     * @param stored reads the values of the keys that have a row
+     */
+    private static <V> Map<String, V> insert(
+            Statements statements,
+            String into,
+            Map<String, List<Object>> rows,
+            Function<String, V> own,
+            Supplier<Map<String, V>> stored) {
+        Map<String, List<Object>> missing = new TreeMap<>(rows);
+        Map<String, V> values = new HashMap<>();
+        // A row that was in the way may be deleted before it is read
+        for (int round = 0; round < 5 && !missing.isEmpty(); round++) {
+            if (insertsAll(statements, into, List.copyOf(missing.values()))) {
+                missing.keySet().forEach(key -> values.put(key, own.apply(key)));
+                return values;
+            }
+            values.putAll(stored.get());
+            missing.keySet().removeAll(values.keySet());
+        }
+        if (!missing.isEmpty()) {
+            throw new ConcurrencyFailureException(
+                    "Other instances keep changing the rows that are to be inserted into " + into + ".");
+        }
+        return values;
+    }
+
+    private static boolean insertsAll(Statements statements, String into, List<List<Object>> rows) {
+        try {
+            AtomicInteger inserted = statements.count(JournalTables.insert(statements.dialect, into, rows));
+            statements.send();
+            return inserted.get() == rows.size();
+        } catch (DuplicateKeyException someArePresent) {
+            return false;
+        }
+    }
+
+    private static <V> Map<String, V> byKey(List<Map.Entry<String, V>> entries) {
+        return entries.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+}

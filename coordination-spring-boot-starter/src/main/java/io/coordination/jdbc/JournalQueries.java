@@ -1,0 +1,150 @@
+package io.coordination.jdbc;
+
+import io.coordination.jdbc.ConnectionPool.Purpose;
+import io.coordination.jdbc.Dialect.Commit;
+import io.coordination.journal.Intent;
+import io.coordination.journal.Journal;
+import io.coordination.journal.Progress;
+import io.coordination.journal.StoredStep;
+import io.coordination.lock.Resource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Reads the journal. */
+record JournalQueries(JournalTables tables) {
+
+    private static final String IS_OPEN = "scope_id = ? and state in ('OPEN', 'UNKNOWN')";
+    private static final int PAGE_SIZE = 1_000;
+
+    /** The ids of steps from the first to the last. */
+    record Range(String first, String last) {}
+
+    Function<Range, List<StoredStep>> steps(List<Range> batch) {
+        Map<String, StoredStep> found = new HashMap<>();
+        tables.query(
+                        Purpose.RENEWAL,
+                        dialect -> new Sql("")
+                                .addEach(
+                                        new LinkedHashSet<>(batch),
+                                        " union all ",
+                                        range -> stepsWhere(
+                                                dialect, "s.id between ? and ?", range.first(), range.last())),
+                        JournalRows::step)
+                .forEach(step -> found.put(step.intent().id(), step));
+        NavigableMap<String, StoredStep> ordered = new TreeMap<>(found);
+        return range -> List.copyOf(
+                ordered.subMap(range.first(), true, range.last(), true).values());
+    }
+
+    private Sql stepsWhere(Dialect dialect, String condition, Object... values) {
+        return new Sql(
+                "select s.*, e.outcome, e.excluded, e.result, o.expires_at, " + dialect.now() + " as read_at from "
+                        + tables.step + " s left join " + tables.end + " e on e.id = s.id left join " + tables.owner
+                        + " o on o.id = s.owner where " + condition,
+                values);
+    }
+
+    /** Steps that a paused owner wrote after the takeover, and did not delete again. Their bodies have not run. */
+    List<StoredStep> stepsWithoutRoot() {
+        return tables.query(
+                Purpose.OTHER,
+                dialect -> stepsWhere(
+                        dialect,
+                        "s.scope_id = ? and s.state = 'NESTED' and coalesce((select r.state from " + tables.step
+                                + " r where r.id = concat(left(s.id, 32), '000000')), 'CLOSED') = 'CLOSED' limit "
+                                + PAGE_SIZE,
+                        tables.rows.scope),
+                JournalRows::step);
+    }
+
+    Function<Collection<Resource>, List<String>> attemptsUnder(List<Collection<Resource>> batch) {
+        List<String> lockIds = batch.stream()
+                .flatMap(Collection::stream)
+                .map(tables.rows::lockId)
+                .distinct()
+                .toList();
+        Map<String, List<String>> roots = new HashMap<>();
+        for (List<String> part : JournalChanges.parts(lockIds)) {
+            tables.query(
+                            Purpose.RENEWAL,
+                            dialect -> new Sql(
+                                            "select l.lock_id, l.root_id from " + tables.lock
+                                                    + " l where coalesce((select e.outcome from " + tables.end
+                                                    + " e where e.id = l.root_id), '') <> '" + JournalRows.SUCCESS
+                                                    + "' and l.scope_id = ? and ",
+                                            tables.rows.scope)
+                                    .add(dialect.in("l.lock_id", part)),
+                            (row, index) -> Map.entry(row.getString(1), row.getString(2)))
+                    .forEach(row -> roots.computeIfAbsent(row.getKey(), lock -> new ArrayList<>())
+                            .add(row.getValue()));
+        }
+        return locks -> locks.stream()
+                .flatMap(lock -> roots.getOrDefault(tables.rows.lockId(lock), List.of()).stream())
+                .map(Intent::attemptOf)
+                .distinct()
+                .sorted(Comparator.reverseOrder())
+                .toList();
+    }
+
+    /** The order is not that of an index, so that no plan reads the closed rows. */
+    Map<String, String> due(Progress.State state, String owner, String after, int maximum) {
+        Map<String, String> owners = new LinkedHashMap<>();
+        tables.query(
+                        Purpose.OTHER,
+                        dialect -> new Sql(
+                                "select s.id, s.owner from " + tables.step
+                                        + " s where s.scope_id = ? and s.state = ? and s.due_at <= " + dialect.now()
+                                        + " and concat(s.id, '') > ? and s.owner not in (select o.id from "
+                                        + tables.owner
+                                        + " o where o.id <> ? and o.expires_at > " + dialect.now()
+                                        + ") order by concat(s.id, '') limit ?",
+                                tables.rows.scope,
+                                state.name(),
+                                after,
+                                owner,
+                                maximum),
+                        (row, index) -> Map.entry(row.getString(1), row.getString(2)))
+                .forEach(row -> owners.put(row.getKey(), row.getValue()));
+        return owners;
+    }
+
+    Journal.Survey survey() {
+        String scope = tables.rows.scope;
+        List<Journal.Survey> survey = tables.separately(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
+            List<String> names = statements.query(
+                    new Sql(
+                            "select distinct lock_name from " + tables.lock + " where scope_id = ? limit " + PAGE_SIZE,
+                            scope),
+                    (row, index) -> JournalRows.unescape(row.getString(1)));
+            return statements.query(
+                    new Sql(
+                            "select count(*), count(nullif(problem, '')), count(nullif(state, 'OPEN')) from "
+                                    + tables.step + " where " + IS_OPEN,
+                            scope),
+                    (row, index) ->
+                            new Journal.Survey(Set.copyOf(names), row.getLong(1), row.getLong(2), row.getLong(3)));
+        });
+        return survey.get(0);
+    }
+
+    List<String> stuck(int maximum) {
+        return tables.query(
+                Purpose.OTHER,
+                dialect -> new Sql(
+                        "select id from " + tables.step + " where " + IS_OPEN
+                                + " and problem <> '' order by started_at, id limit ?",
+                        tables.rows.scope,
+                        maximum),
+                DurableTables::text);
+    }
+}

@@ -1,0 +1,186 @@
+package io.coordination.jdbc;
+
+import io.coordination.journal.End;
+import io.coordination.journal.Intent;
+import io.coordination.journal.Progress;
+import io.coordination.journal.StoredStep;
+import io.coordination.lock.Resource;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
+
+/** Converts between the journal's values and its rows. All stored text is ASCII, so it fits every database, and comes back exactly. */
+final class JournalRows {
+
+    static final String STEP_COLUMNS =
+            "id, call_id, scope_id, state, due_at, owner, tries, crashes, problem, attempt_id, name, operation_id,"
+                    + " operation_key, node, started_at, has_rollback, rollback_timeout, fingerprint, locks, arguments";
+
+    static final String END_COLUMNS = "id, outcome, excluded, result";
+
+    /** The outcome of a verdict that excludes no step. */
+    static final String SUCCESS = "SUCCESS";
+
+    private static final String PARTIAL = "PARTIAL";
+    private static final String ABORT = "ABORT";
+    private static final int LONGEST_PROBLEM = 2_000;
+    private static final Pattern TO_ESCAPE = Pattern.compile("[^ -\\[\\]-~]");
+    private static final Pattern ESCAPED = Pattern.compile("\\\\u([0-9a-f]{4})");
+
+    final String scope;
+
+    private final String node;
+
+    JournalRows(String application, String node) {
+        this.scope = TableFormat.digest(List.of(application)).substring(0, 16);
+        this.node = escape(node);
+    }
+
+    /** The unique key of an operation id. A step without one has its own id there. */
+    String callId(String name, String operationId) {
+        return digest(name, operationId);
+    }
+
+    String callId(Intent step) {
+        return step.hasId() ? callId(step.name(), step.operationId()) : step.id();
+    }
+
+    String lockId(Resource lock) {
+        return digest(lock.name(), lock.key());
+    }
+
+    String lockRowId(Intent step, Resource lock) {
+        return step.id() + lockId(lock);
+    }
+
+    private String digest(String first, String second) {
+        return TableFormat.digest(List.of(scope, escape(first), escape(second))).substring(0, 32);
+    }
+
+    List<Object> ofStep(Intent step, String owner) {
+        return List.of(
+                step.id(),
+                callId(step),
+                scope,
+                (step.isRoot() ? Progress.State.OPEN : Progress.State.NESTED).name(),
+                0L,
+                owner,
+                0L,
+                0L,
+                "",
+                step.attemptId(),
+                escape(step.name()),
+                escape(step.operationId()),
+                escape(step.key()),
+                node,
+                ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()),
+                step.hasRollback() ? 1L : 0L,
+                Sql.micros(step.rollbackTimeout()),
+                step.fingerprint(),
+                step.locks().stream()
+                        .map(lock -> escape(lock.name()) + "\t" + escape(lock.key()))
+                        .collect(Collectors.joining("\n")),
+                step.arguments());
+    }
+
+    List<Object> ofLock(Intent step, Resource lock) {
+        return List.of(
+                lockRowId(step, lock),
+                scope,
+                lockId(lock),
+                Intent.idOf(Intent.attemptOf(step.id()), 0),
+                escape(lock.name()));
+    }
+
+    /** Excluded steps are stored by their positions. */
+    static List<Object> ofEnd(End end) {
+        int prefix = Intent.attemptOf(end.stepId()).length();
+        return List.of(
+                end.stepId(),
+                !end.isSuccess() ? ABORT : end.excluded().isEmpty() ? SUCCESS : PARTIAL,
+                end.excluded().stream().map(step -> step.substring(prefix)).collect(Collectors.joining(" ")),
+                end.result());
+    }
+
+    /** Reads the columns of an end; null if the row has none. */
+    static @Nullable End end(ResultSet row) throws SQLException {
+        String id = row.getString("id");
+        String outcome = row.getString("outcome");
+        if (outcome == null) {
+            return null;
+        }
+        Set<String> excluded = Arrays.stream(StringUtils.tokenizeToStringArray(row.getString("excluded"), " "))
+                .map(Intent.attemptOf(id)::concat)
+                .collect(Collectors.toSet());
+        return new End(id, !outcome.equals(ABORT), row.getString("result"), excluded);
+    }
+
+    /** Reads a step with the columns of its end, the end of its owner's lease, and the time of the database. */
+    static StoredStep step(ResultSet row, int index) throws SQLException {
+        String id = row.getString("id");
+        long now = row.getLong("read_at");
+        List<Resource> locks = row.getString("locks")
+                .lines()
+                .map(line -> line.split("\t", -1))
+                .map(parts -> Resource.of(unescape(parts[0]), unescape(parts[1])))
+                .toList();
+        Intent intent = new Intent(
+                id,
+                row.getString("attempt_id"),
+                unescape(row.getString("name")),
+                unescape(row.getString("operation_id")),
+                !id.equals(row.getString("call_id")),
+                unescape(row.getString("operation_key")),
+                locks,
+                row.getString("arguments"),
+                row.getString("fingerprint"),
+                row.getLong("has_rollback") != 0,
+                Duration.of(row.getLong("rollback_timeout"), ChronoUnit.MICROS));
+        Progress progress = new Progress(
+                Progress.State.valueOf(row.getString("state")),
+                row.getString("owner"),
+                row.getInt("tries"),
+                row.getInt("crashes"),
+                unescape(row.getString("problem")),
+                Duration.of(Math.max(0, row.getLong("due_at") - now), ChronoUnit.MICROS));
+        return new StoredStep(
+                intent,
+                end(row),
+                progress,
+                row.getLong("expires_at") > now,
+                unescape(row.getString("node")),
+                Instant.EPOCH.plus(row.getLong("started_at"), ChronoUnit.MICROS));
+    }
+
+    static String problem(String text) {
+        String escaped = escape(text.substring(0, Math.min(text.length(), LONGEST_PROBLEM)));
+        return escaped.substring(0, Math.min(escaped.length(), LONGEST_PROBLEM));
+    }
+
+    /** Writes the backslash, and each character outside of printable ASCII, as Java does. */
+    private static String escape(String text) {
+        return TO_ESCAPE
+                .matcher(text)
+                .replaceAll(found -> found.group()
+                        .chars()
+                        .mapToObj(unit -> "\\\\u" + HexFormat.of().toHexDigits((char) unit))
+                        .collect(Collectors.joining()));
+    }
+
+    static String unescape(String text) {
+        return ESCAPED.matcher(text)
+                .replaceAll(found ->
+                        Matcher.quoteReplacement(String.valueOf((char) HexFormat.fromHexDigits(found.group(1)))));
+    }
+}

@@ -1,0 +1,77 @@
+package io.coordination.jdbc;
+
+import io.coordination.jdbc.ConnectionPool.Purpose;
+import io.coordination.jdbc.Dialect.Commit;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.RowMapper;
+
+/** The names and connections of the journal's tables. */
+final class JournalTables {
+
+    /** Half of the default lease, so that a silent connection is replaced before the lease ends. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    final String step;
+    final String end;
+    final String lock;
+    final String owner;
+    final JournalRows rows;
+
+    private final OwnConnections own;
+
+    JournalTables(JournalTable table, String node, DataSource connections) {
+        step = table.name();
+        end = step + "_end";
+        lock = step + "_lock";
+        owner = step + "_owner";
+        rows = new JournalRows(table.application(), node);
+        own = new OwnConnections(connections, TIMEOUT);
+    }
+
+    /** Runs statements that need no common transaction. They may be repeated after a deadlock, as may those of a transaction. */
+    <T> T separately(Purpose purpose, Commit commit, Function<Statements, T> body) {
+        return own.run(purpose, jdbc -> Statements.separately(jdbc, commit, body));
+    }
+
+    /** The transaction locks no gaps between rows, where operations insert their ends. */
+    <T> T transaction(Purpose purpose, Commit commit, Function<Statements, T> body) {
+        Function<Dialect, List<String>> begin =
+                dialect -> Stream.concat(dialect.beginBulk().stream(), dialect.settings(commit).stream())
+                        .toList();
+        return own.run(purpose, jdbc -> Statements.inTransaction(jdbc, begin, body));
+    }
+
+    <T> List<T> query(Purpose purpose, Function<Dialect, Sql> sql, RowMapper<T> mapper) {
+        return separately(
+                purpose, Commit.MAY_BE_LOST, statements -> statements.query(sql.apply(statements.dialect), mapper));
+    }
+
+    /** Throws {@link IllegalStateException} if a table is missing, or the database is not supported. */
+    void check() {
+        try {
+            boolean unused = own.run(jdbc -> {
+                Dialect dialect = Dialect.of(jdbc);
+                if (dialect instanceof OtherDialect other) {
+                    throw new IllegalStateException(
+                            "The database of durable operations must be PostgreSQL, MariaDB, MySQL or H2, but is "
+                                    + other.product() + ".");
+                }
+                dialect.requireLocks(jdbc);
+                Stream.of(step, end, lock, owner)
+                        .forEach(table -> jdbc.execute("select id from " + table + " where id = ''"));
+                return true;
+            });
+        } catch (DataAccessException failure) {
+            throw SqlErrors.explained(failure, "durable operations cannot run: ", step, JournalTable.SCRIPT);
+        }
+    }
+
+    static Sql insert(Dialect dialect, String into, List<List<Object>> rows) {
+        return new Sql("insert into " + into + " ").add(dialect.rows(rows)).add(dialect.unlessPresent());
+    }
+}

@@ -1,0 +1,86 @@
+package io.coordination.jdbc;
+
+import io.coordination.journal.End;
+import io.coordination.journal.Journal;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** The transaction of a calling thread, as the journal uses it. */
+final class JournalTransaction implements Journal.Transaction, TransactionSynchronization {
+
+    private final CallersTransaction transaction;
+    private final JournalInserts inserts;
+    private final boolean canWrite;
+    private final Outcome outcome = Outcome.watch();
+    private Runnable check = () -> {};
+    private volatile boolean isOver;
+
+    private JournalTransaction(CallersTransaction transaction, JournalInserts inserts) {
+        this.transaction = transaction;
+        this.inserts = inserts;
+        this.canWrite = !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
+                && !isRouted(transaction.dataSource())
+                && transaction.isActive();
+    }
+
+    /** Null if the thread has none. */
+    static @Nullable JournalTransaction current(CallersTransaction transaction, JournalInserts inserts) {
+        if (!transaction.isAnyActive()) {
+            return null;
+        }
+        JournalTransaction current = new JournalTransaction(transaction, inserts);
+        TransactionSynchronizationManager.registerSynchronization(current);
+        return current;
+    }
+
+    /** A transaction may then be on the database of a tenant, where no other instance would find the verdict. */
+    private static boolean isRouted(@Nullable DataSource dataSource) {
+        return dataSource instanceof AbstractRoutingDataSource
+                || dataSource instanceof DelegatingDataSource proxy && isRouted(proxy.getTargetDataSource());
+    }
+
+    @Override
+    public boolean canWrite() {
+        return canWrite;
+    }
+
+    @Override
+    public boolean end(End end) {
+        return transaction.runInside(jdbc -> inserts.endIn(jdbc, end));
+    }
+
+    @Override
+    public void beforeCommit(Runnable value) {
+        check = value;
+    }
+
+    @Override
+    public void beforeCommit(boolean readOnly) {
+        check.run();
+    }
+
+    /** The executor hears of the end before other synchronizations do. */
+    @Override
+    public void beforeCompletion() {
+        isOver = true;
+    }
+
+    @Override
+    public boolean isOver() {
+        return isOver;
+    }
+
+    @Override
+    public boolean isCommitted() {
+        return outcome.isCommitted() && !outcome.isUndone();
+    }
+
+    @Override
+    public boolean isRolledBackToSavepoint() {
+        return outcome.isUndone();
+    }
+}

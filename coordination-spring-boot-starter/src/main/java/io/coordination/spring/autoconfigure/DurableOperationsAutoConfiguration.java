@@ -1,0 +1,173 @@
+package io.coordination.spring.autoconfigure;
+
+import io.coordination.jdbc.JdbcJournal;
+import io.coordination.jdbc.JournalTable;
+import io.coordination.journal.DurableOperations;
+import io.coordination.journal.Journal;
+import io.coordination.journal.JournalContext;
+import io.coordination.journal.ValueCodec;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.operation.OperationObserver;
+import io.coordination.runtime.Workers;
+import io.coordination.spring.message.JsonValueCodec;
+import io.coordination.spring.method.OperationTransactionAdvisor;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.context.annotation.Role;
+import org.springframework.core.env.Environment;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.util.function.SingletonSupplier;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Durable operations. An application that has none gets no table, connection or thread from it. */
+@AutoConfiguration(
+        afterName = {
+            "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
+            "org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration"
+        })
+@Import(CommonConfiguration.class)
+public final class DurableOperationsAutoConfiguration {
+
+    private static final Logger log = LoggerFactory.getLogger(DurableOperationsAutoConfiguration.class);
+
+    /** The lock manager needs this bean, so it looks up all others when they are first needed. */
+    @Bean
+    @ConditionalOnMissingBean
+    DurableOperations coordinationDurableOperations(
+            CoordinationProperties properties,
+            OwnProcess own,
+            ObjectProvider<Journal> journal,
+            ObjectProvider<ValueCodec> codec,
+            ObjectProvider<AtomicOperationExecutor> executor,
+            ObjectProvider<DistributedLockManager> locks,
+            ObjectProvider<OperationObserver> observers,
+            Environment environment) {
+        return new DurableOperations(new JournalContext(
+                properties.operations().durable().settings(),
+                required(
+                        journal,
+                        "The application must have a database for the journal of durable operations. Add spring-boot-starter-jdbc and set"
+                                + " spring.datasource.url. Of several DataSource beans, mark one as @Primary."),
+                required(
+                        codec,
+                        "The application must have Jackson for the arguments of durable operations. Add spring-boot-starter-jackson."),
+                SingletonSupplier.of(executor::getObject)::obtain,
+                SingletonSupplier.of(locks::getObject)::obtain,
+                SingletonSupplier.of(() -> observers.orderedStream().toList())::obtain,
+                CommonConfiguration.virtualThreads("coordination-recovery-", environment)
+                        .orElseGet(() -> Workers.onDemand("coordination-recovery")),
+                own.time(),
+                own.scheduler()));
+    }
+
+    private static <T> Supplier<T> required(ObjectProvider<T> bean, String advice) {
+        return SingletonSupplier.of(() -> bean.getIfAvailable(() -> {
+            throw new IllegalStateException(advice);
+        }))::obtain;
+    }
+
+    @Bean
+    CoordinationLifecycle coordinationRecoveryLifecycle(DurableOperations operations, ApplicationContext context) {
+        Supplier<CompletionStage<?>> stop = () -> {
+            operations.stopRecovery();
+            return CompletableFuture.completedFuture(true);
+        };
+        return new CoordinationLifecycle(Phases.RECOVERY, context)
+                .onEveryStart(operations::startRecovery)
+                .onPause(stop)
+                .onClose(stop);
+    }
+
+    @Bean
+    CoordinationLifecycle coordinationJournalLifecycle(DurableOperations operations, ApplicationContext context) {
+        return new CoordinationLifecycle(Phases.JOURNAL, context)
+                .onClose(() -> operations
+                        .flush()
+                        .handle((done, failure) -> true)
+                        .completeOnTimeout(false, 1, TimeUnit.SECONDS));
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass({DataSource.class, JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class})
+    @Conditional(OneDataSource.class)
+    @Import(DataSources.class)
+    static class Database {
+
+        @Bean
+        @Lazy
+        @ConditionalOnMissingBean(Journal.class)
+        @DependsOnDatabaseInitialization
+        Journal coordinationJournal(DataSources databases, CoordinationProperties properties, OwnProcess own) {
+            DurableOperationProperties durable = properties.operations().durable();
+            boolean isLate = databases.createJournal(durable.table());
+            JdbcJournal journal = new JdbcJournal(
+                    databases.ofApplication(),
+                    new JournalTable(durable.table(), databases.application),
+                    own.nodeId(),
+                    durable.settings());
+            try {
+                if (!isLate) {
+                    journal.check();
+                }
+            } catch (IllegalStateException unusable) {
+                journal.close();
+                throw new InvalidConfigurationPropertyValueException(
+                        "coordination.operations.durable.table",
+                        durable.table(),
+                        String.valueOf(unusable.getMessage()));
+            } catch (DataAccessException silent) {
+                log.warn(
+                        "The database does not answer. Durable operations cannot begin until it does: {}",
+                        silent.toString());
+            }
+            return journal;
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(JsonMapper.class)
+    static class Json {
+
+        @Bean
+        @Lazy
+        @ConditionalOnMissingBean
+        ValueCodec coordinationValueCodec(ObjectProvider<JsonMapper> mapper) {
+            return new JsonValueCodec(mapper.getIfUnique(
+                    () -> JsonMapper.builder().findAndAddModules().build()));
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(JdbcTemplate.class)
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static class Transactions {
+
+        @Bean
+        @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+        static OperationTransactionAdvisor coordinationOperationTransactionAdvisor(
+                ObjectProvider<DurableOperations> operations) {
+            return new OperationTransactionAdvisor(SingletonSupplier.of(operations::getObject)::obtain);
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.coordination.spring.method;
+
+import io.coordination.journal.DurableOperation;
+import io.coordination.journal.DurableOperationBuilder;
+import io.coordination.journal.DurableOperations;
+import io.coordination.operation.Operation;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.core.GenericTypeResolver;
+
+/** A method with {@code @AtomicOperation(durable = true)}, registered with the journal. Safe for any thread. */
+final class DurableMethod {
+
+    private final ConfigurableBeanFactory beans;
+    private final boolean usesArguments;
+    private final DurableOperation<List<@Nullable Object>, @Nullable Object> registered;
+    private volatile @Nullable String beanName;
+
+    /** For a bean whose class is unknown at the start. */
+    private volatile RollbackMethod.@Nullable Receiver lastCalled;
+
+    /** The parts of the annotations that the journal needs. */
+    record Declaration(
+            String name,
+            List<String> formerNames,
+            boolean hasId,
+            @Nullable RollbackMethod rollback,
+            List<DeclaredLock> locks) {}
+
+    /** Only values that a rollback or a duplicate can use are stored, so the types of others need not be readable. */
+    DurableMethod(Declaration declared, AnnotationAttributes attributes, DurableOperations journal) {
+        RollbackMethod rollback = declared.rollback();
+        this.beans = attributes.beans();
+        this.usesArguments = declared.hasId() || rollback != null && rollback.arguments() > 0;
+        boolean usesResult = declared.hasId() || rollback != null && rollback.takesContext();
+        DurableOperationBuilder<List<@Nullable Object>, @Nullable Object> builder = journal.<@Nullable Object>define(
+                        declared.name(),
+                        usesArguments ? argumentTypes(attributes) : List.of(),
+                        usesResult ? resultType(attributes) : Void.class)
+                .formerNames(declared.formerNames().toArray(String[]::new))
+                .lockNames(declared.locks().stream().map(DeclaredLock::name).toArray(String[]::new));
+        if (rollback != null) {
+            builder.rollback((values, context) ->
+                    rollback.undo(receiver(), values.toArray(), context, UnaryOperator.identity()));
+        }
+        this.registered = builder.register();
+    }
+
+    private static List<Type> argumentTypes(AnnotationAttributes attributes) {
+        return Arrays.stream(attributes.method().getGenericParameterTypes())
+                .map(type -> GenericTypeResolver.resolveType(type, attributes.targetClass()))
+                .toList();
+    }
+
+    private static Type resultType(AnnotationAttributes attributes) {
+        Type type =
+                GenericTypeResolver.resolveType(attributes.method().getGenericReturnType(), attributes.targetClass());
+        ReturnType kind = ReturnType.of(attributes.method(), attributes.targetClass());
+        if (!kind.isStage() && !kind.isPublisher()) {
+            return type;
+        }
+        return type instanceof ParameterizedType wrapper ? wrapper.getActualTypeArguments()[0] : Object.class;
+    }
+
+    /** Names the bean on which recoveries call the rollback. */
+    void belongsTo(String bean, List<String> problems) {
+        if (beanName != null && !bean.equals(beanName)) {
+            problems.add(
+                    "durable: the method must belong to one bean, as the journal finds the rollback by the operation's name. The bean \""
+                            + beanName + "\" has it too. Override it with a name for each bean.");
+        }
+        beanName = bean;
+    }
+
+    private RollbackMethod.Receiver receiver() {
+        String name = beanName;
+        if (name == null) {
+            return Objects.requireNonNull(lastCalled, "The bean of the rollback is not known yet.");
+        }
+        Object bean = beans.getBean(name);
+        return new RollbackMethod.Receiver(bean, bean);
+    }
+
+    @SuppressWarnings("unchecked") // the result is of the method's return type
+    <T extends @Nullable Object> Operation<T> of(Operation<T> operation, ProxyMethodInvocation call) {
+        if (beanName == null) {
+            lastCalled = RollbackMethod.Receiver.of(call);
+        }
+        List<@Nullable Object> arguments = usesArguments ? Arrays.asList(call.getArguments()) : List.of();
+        return (Operation<T>) registered.of(arguments, (Operation<@Nullable Object>) operation);
+    }
+}

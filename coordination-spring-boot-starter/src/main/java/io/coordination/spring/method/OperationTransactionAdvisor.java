@@ -1,0 +1,67 @@
+package io.coordination.spring.method;
+
+import io.coordination.annotation.AtomicOperation;
+import io.coordination.journal.DurableOperations;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.function.Supplier;
+import org.aopalliance.aop.Advice;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.springframework.aop.Pointcut;
+import org.springframework.aop.support.AbstractPointcutAdvisor;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.support.StaticMethodMatcherPointcut;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+
+/**
+ * Writes the success of a durable operation in the transaction of its method. Unlike {@link AnnotatedMethodAdvisor}, it runs within that transaction.
+ * It has the same order as Spring's advisor for transactions, so its bean must be defined after that one.
+ */
+public final class OperationTransactionAdvisor extends AbstractPointcutAdvisor {
+
+    private static final long serialVersionUID = 1L;
+
+    /** Shared, because Spring reuses the class of a proxy only if the pointcuts are equal. */
+    private static final Pointcut POINTCUT = new TransactionalOperations();
+
+    private final transient MethodInterceptor advice;
+
+    public OperationTransactionAdvisor(Supplier<DurableOperations> journal) {
+        this.advice = invocation -> {
+            Object result = invocation.proceed();
+            if (journal.get().isInUse() && !Mocks.isMock(invocation.getThis())) {
+                journal.get().succeedWithTransaction(result);
+            }
+            return result;
+        };
+        setOrder(LOWEST_PRECEDENCE);
+    }
+
+    @Override
+    public Pointcut getPointcut() {
+        return POINTCUT;
+    }
+
+    @Override
+    public Advice getAdvice() {
+        return advice;
+    }
+
+    /** An operation that is not durable itself writes the verdict on the durable ones within it. */
+    private static final class TransactionalOperations extends StaticMethodMatcherPointcut {
+
+        TransactionalOperations() {
+            setClassFilter(AnnotatedMethods::isCandidate);
+        }
+
+        @Override
+        public boolean matches(Method method, Class<?> targetClass) {
+            Method specific = AopUtils.getMostSpecificMethod(method, targetClass);
+            AtomicOperation operation = AnnotatedMethods.annotation(specific, AtomicOperation.class, new ArrayList<>());
+            return operation != null
+                    && (operation.durable()
+                            || new AnnotationTransactionAttributeSource(false)
+                                    .hasTransactionAttribute(method, targetClass));
+        }
+    }
+}
