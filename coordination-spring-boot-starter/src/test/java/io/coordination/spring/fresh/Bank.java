@@ -168,7 +168,7 @@ final class Bank {
         return unit(data, all);
     }
 
-    private static EntityManagerFactory unit(DataSource data, Map<String, Object> settings) {
+    static EntityManagerFactory unit(DataSource data, Map<String, Object> settings) {
         LocalContainerEntityManagerFactoryBean unit = new LocalContainerEntityManagerFactoryBean();
         unit.setDataSource(data);
         unit.setManagedTypes(PersistenceManagedTypes.of(Stream.concat(Model.TYPES.stream(), RareMappings.TYPES.stream())

@@ -1,0 +1,114 @@
+package io.coordination.spring.method;
+
+import io.coordination.annotation.AtomicOperation;
+import io.coordination.spring.autoconfigure.DurableOperationsAutoConfiguration;
+import java.io.InputStream;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.jdbc.core.JdbcTemplate;
+import reactor.core.publisher.Flux;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import org.junit.jupiter.api.AutoClose;
+/** The checks of durable operations at the start. */
+class DurableDeclarationTests {
+
+    @AutoClose
+    private final DurableApplications applications = new DurableApplications();
+
+    static class Wrong {
+
+        @AtomicOperation(durable = true)
+        public void unnamed() {}
+
+        @AtomicOperation(name = "flux", durable = true)
+        public Flux<String> flux() {
+            return Flux.empty();
+        }
+
+        @AtomicOperation(name = "renamed", formerNames = "old")
+        public void notDurable() {}
+
+        @AtomicOperation(name = "stream", rollback = "close", durable = true)
+        public void stream(List<InputStream> data) {}
+
+        void close(List<InputStream> data) {}
+
+        @AtomicOperation(name = "any", id = "#id", durable = true)
+        public Object any(long id) {
+            return id;
+        }
+
+        @AtomicOperation(name = "twice", durable = true)
+        public void first() {}
+
+        @AtomicOperation(name = "other", formerNames = "twice", durable = true)
+        public void second() {}
+    }
+
+    static class Right {
+
+        /** Nothing needs its argument or its result. */
+        @AtomicOperation(name = "upload", durable = true)
+        public Object upload(InputStream data) {
+            return data;
+        }
+    }
+
+    static class Inherited extends Right {}
+
+    @Test
+    void allWrongDeclarationsStopTheStartTogether() {
+        assertThatExceptionOfType(InvalidAnnotationException.class)
+                .isThrownBy(() -> applications.start(List.of(Wrong.class, Right.class, Inherited.class)))
+                .withMessageContainingAll(
+                        "unnamed(): durable: the operation must have a name",
+                        "must not return a Flux",
+                        "formerNames: the operation must be durable",
+                        "must be able to read java.io.InputStream",
+                        "must be able to read java.lang.Object",
+                        "The name \"twice\" must belong to one durable operation",
+                        "the method must belong to one bean");
+    }
+
+    @Test
+    void valuesThatNothingNeedsMayHaveAnyType() {
+        InputStream data = InputStream.nullInputStream();
+        assertThat(applications.start(List.of(Right.class)).getBean(Right.class).upload(data)).isSameAs(data);
+    }
+
+    @Test
+    void missingTablesStopTheStartAndNameTheScript() {
+        assertThatException()
+                .isThrownBy(() -> applications.start(List.of(Right.class), "coordination.jdbc.initialize-schema=never"))
+                .withStackTraceContaining("Create it with io/coordination/jdbc/operation.sql");
+    }
+
+    @Test
+    void aMissingDatabaseStopsTheStart() {
+        OperationContexts.with(Right.class)
+                .withConfiguration(AutoConfigurations.of(DurableOperationsAutoConfiguration.class))
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("must have a database for the journal"));
+    }
+
+    @Test
+    void wrongPropertiesStopTheStartTogether() {
+        assertThatException()
+                .isThrownBy(() -> applications.start(
+                        List.of(),
+                        "coordination.operations.durable.lease=0s",
+                        "coordination.operations.durable.maximum-size=4GB",
+                        "coordination.operations.durable.table=a b"))
+                .withStackTraceContaining("The lease must be from")
+                .withStackTraceContaining("The maximum size in bytes must be from 1 to 1048576")
+                .withStackTraceContaining("The name of an operation table");
+    }
+
+    @Test
+    void anApplicationWithoutDurableOperationsGetsNoTables() {
+        JdbcTemplate jdbc = applications.start(List.of()).getBean(JdbcTemplate.class);
+        assertThat(jdbc.queryForList("select table_name from information_schema.tables where table_schema = 'PUBLIC'")).isEmpty();
+    }
+}

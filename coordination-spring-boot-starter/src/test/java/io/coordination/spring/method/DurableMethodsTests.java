@@ -1,0 +1,210 @@
+package io.coordination.spring.method;
+
+import io.coordination.annotation.AtomicOperation;
+import io.coordination.journal.DurableOperation;
+import io.coordination.journal.DurableOperationException;
+import io.coordination.journal.DurableOperations;
+import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.operation.RollbackContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import org.junit.jupiter.api.AutoClose;
+/** The ways to declare a durable operation, and their recovery by an application that starts later. */
+class DurableMethodsTests {
+
+    private static final String SHORT_LEASE = "coordination.operations.durable.lease=500ms";
+
+    @AutoClose
+    private final DurableApplications applications = new DurableApplications();
+
+    record Order(long id, List<String> seats) {}
+
+    static class Calls {
+        final List<String> all = new CopyOnWriteArrayList<>();
+    }
+
+    static class Steps {
+
+        final Calls calls;
+        private final CompletableFuture<String> never = new CompletableFuture<>();
+
+        Steps(Calls calls) {
+            this.calls = calls;
+        }
+
+        @AtomicOperation(name = "stage", id = "#order.id", rollback = "undo", durable = true)
+        public CompletableFuture<String> stage(Order order) {
+            calls.all.add("stage " + order.id());
+            return order.id() < 0 ? never : CompletableFuture.supplyAsync(() -> "staged");
+        }
+
+        @AtomicOperation(name = "mono", id = "#order.id", rollback = "undo", durable = true)
+        public Mono<String> mono(Order order) {
+            calls.all.add("mono " + order.id());
+            return order.id() < 0 ? Mono.never() : Mono.just("emitted").publishOn(Schedulers.parallel());
+        }
+
+        @AtomicOperation(name = "step", rollback = "undo", durable = true)
+        public String step(Order order) {
+            return "receipt " + order.id();
+        }
+
+        Mono<Void> undo(Order order, RollbackContext context) {
+            return Mono.fromRunnable(() -> calls.all.add("undo " + context.name() + " " + order + " " + context.result()));
+        }
+
+        @AtomicOperation(name = "plain", rollback = "undo")
+        public void plain(Order order) {}
+    }
+
+    static class Outer {
+
+        private final Steps steps;
+
+        Outer(Steps steps) {
+            this.steps = steps;
+        }
+
+        @AtomicOperation
+        @Transactional
+        public void notDurable(Order order, Runnable rest) {
+            steps.step(order);
+            rest.run();
+        }
+
+        @AtomicOperation
+        public CompletableFuture<String> hangs(Order order) {
+            steps.step(order);
+            return new CompletableFuture<>();
+        }
+
+        @AtomicOperation(name = "saga", durable = true)
+        public void withPlainStep(Order order) {
+            steps.plain(order);
+        }
+    }
+
+    private ConfigurableApplicationContext start(String... properties) {
+        return applications.start(List.of(Calls.class, Steps.class, Outer.class), properties);
+    }
+
+    private static List<String> calls(ConfigurableApplicationContext application) {
+        return application.getBean(Calls.class).all;
+    }
+
+    private static Order order(long id) {
+        return new Order(id, List.of("ä1"));
+    }
+
+    @Test
+    void asynchronousMethodsGetTheirStoredResults() {
+        ConfigurableApplicationContext application = start();
+        Steps steps = application.getBean(Steps.class);
+        for (int call = 0; call < 2; call++) {
+            assertThat(steps.stage(order(1)).join()).isEqualTo("staged");
+            assertThat(steps.mono(order(1)).block()).isEqualTo("emitted");
+        }
+        assertThat(calls(application)).containsExactly("stage 1", "mono 1");
+    }
+
+    @Test
+    void theNextApplicationUndoesAsynchronousMethodsAndTheStepsOfAPlainOperation() {
+        ConfigurableApplicationContext first = start(SHORT_LEASE, "coordination.operations.concurrency=8");
+        Object unused = first.getBean(Steps.class).stage(order(-1));
+        unused = first.getBean(Outer.class).hangs(order(3));
+        // Closing would cancel a Mono, which is then undone here
+        first.getBean(DurableOperations.class).stopRecovery();
+        unused = first.getBean(Steps.class).mono(order(-2)).subscribe(value -> {}, failure -> {});
+        Awaitility.await().until(() -> calls(first).contains("mono -2"));
+        first.getBean(DurableOperations.class).close();
+
+        ConfigurableApplicationContext second = start(SHORT_LEASE);
+        Awaitility.await().untilAsserted(() -> assertThat(calls(second))
+                .containsExactlyInAnyOrder(
+                        "undo stage " + order(-1) + " null", "undo mono " + order(-2) + " null", "undo step " + order(3) + " receipt 3"));
+    }
+
+    @Test
+    void aPlainOperationWritesTheVerdictOnItsDurableStepsInItsTransaction() {
+        ConfigurableApplicationContext application = start();
+        Outer outer = application.getBean(Outer.class);
+        JdbcTemplate jdbc = application.getBean(JdbcTemplate.class);
+        List<Long> endsBeforeCommit = new ArrayList<>();
+        outer.notDurable(order(1), () -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void beforeCommit(boolean readOnly) {
+                endsBeforeCommit.add(jdbc.queryForObject("select count(*) from coordination_operation_end", Long.class));
+            }
+        }));
+        assertThat(endsBeforeCommit).as("of the step and of the root").containsExactly(2L);
+
+        assertThatIllegalStateException().isThrownBy(() -> outer.notDurable(order(2), () -> {
+            throw new IllegalStateException();
+        }));
+        assertThat(calls(application)).containsExactly("undo step " + order(2) + " receipt 2");
+        Awaitility.await().until(() -> jdbc.queryForList("select id from coordination_operation").isEmpty());
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aStepThatIsNotDurableIsReportedOnce(CapturedOutput output) {
+        Outer outer = start().getBean(Outer.class);
+        outer.withPlainStep(order(1));
+        outer.withPlainStep(order(2));
+        assertThat(output).containsOnlyOnce("\"plain\" runs within the durable operation \"saga\", but is not durable");
+    }
+
+    @Test
+    void anOperationFromCodeIsUndoneUnderItsFormerName() throws InterruptedException {
+        ConfigurableApplicationContext first = applications.start(List.of(), SHORT_LEASE);
+        DurableOperation<Order, String> pay =
+                first.getBean(DurableOperations.class).define("pay", Order.class, String.class).rollback((order, context) -> {}).register();
+        AtomicOperationExecutor executor = first.getBean(AtomicOperationExecutor.class);
+        assertThat(executor.execute(pay.of(order(1), context -> "paid").withId("one"))).isEqualTo("paid");
+        List<String> attempts = new CopyOnWriteArrayList<>();
+        Object unused = executor.start(pay.ofAsync(order(2), context -> {
+            attempts.add(context.attemptId() + order(2));
+            return new CompletableFuture<>();
+        }));
+        first.close();
+
+        ConfigurableApplicationContext second = applications.start(List.of(), SHORT_LEASE);
+        List<String> undone = new CopyOnWriteArrayList<>();
+        DurableOperation<Order, String> charge = second.getBean(DurableOperations.class)
+                .define("charge", Order.class, String.class)
+                .formerNames("pay")
+                .rollback((order, context) -> undone.add(context.attemptId() + order))
+                .register();
+        assertThat(second.getBean(AtomicOperationExecutor.class).execute(charge.of(order(1), context -> "again").withId("one"))).isEqualTo("paid");
+        Awaitility.await().untilAsserted(() -> assertThat(undone).hasSize(1).isEqualTo(attempts));
+    }
+
+    @Test
+    void argumentsOverTheLimitAreRefusedBeforeTheBody() {
+        ConfigurableApplicationContext application = start("coordination.operations.durable.maximum-size=1KB");
+        Steps steps = application.getBean(Steps.class);
+        int room = 1_024 - "[{\"id\":1,\"seats\":[\"\"]}]".length();
+        assertThat(steps.mono(new Order(1, List.of("x".repeat(room)))).block()).isEqualTo("emitted");
+        assertThatExceptionOfType(DurableOperationException.class)
+                .isThrownBy(() -> steps.mono(new Order(2, List.of("x".repeat(room + 1)))).block())
+                .withMessageContaining("must have at most 1024 bytes as JSON, but had 1025");
+        assertThat(calls(application)).containsExactly("mono 1");
+    }
+}
