@@ -5,6 +5,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +18,7 @@ final class Definitions {
     private final Set<String> plainSteps = ConcurrentHashMap.newKeySet();
     private final Map<String, Definition> byName = new ConcurrentHashMap<>();
     private final Set<String> lockNames = ConcurrentHashMap.newKeySet();
+    private final CompletableFuture<Boolean> firstAdded = new CompletableFuture<>();
 
     /** @throws IllegalArgumentException if another operation has one of its names */
     void add(Definition definition) {
@@ -31,6 +34,11 @@ final class Definitions {
             }
             names.forEach(name -> byName.put(name, definition));
         }
+        firstAdded.complete(true);
+    }
+
+    CompletionStage<?> firstAdded() {
+        return firstAdded.minimalCompletionStage();
     }
 
     /** By its name or a former one; null if it is unknown. */

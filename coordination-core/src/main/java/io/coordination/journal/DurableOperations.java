@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -103,11 +104,18 @@ public final class DurableOperations implements AutoCloseable {
         return !parts.definitions().isEmpty();
     }
 
+    /** {@return a stage that completes on the thread that registers the first operation} */
+    public CompletionStage<?> whenInUse() {
+        return parts.definitions().firstAdded();
+    }
+
     /** {@return the numbers for meters} Does not block. */
     public JournalStatus status() {
+        boolean isCurrent = parts.recovery().isSurveyCurrent();
         Journal.Survey survey = parts.recovery().lastSurvey();
         Owner owner = parts.owner();
         return new JournalStatus(
+                isCurrent,
                 survey.open(),
                 survey.stuck(),
                 survey.unknown(),

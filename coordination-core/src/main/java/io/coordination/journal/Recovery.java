@@ -36,6 +36,8 @@ final class Recovery {
     /** A caller waits no longer for the rollbacks of others. */
     static final Duration CALLERS_WAIT = Duration.ofSeconds(30);
 
+    private static final Duration SURVEY_LIFETIME = Duration.ofMinutes(2);
+
     private final JournalContext context;
     private final Owner owner;
     private final Definitions definitions;
@@ -47,6 +49,7 @@ final class Recovery {
     private final Set<String> started = ConcurrentHashMap.newKeySet();
     private volatile boolean isRunning;
     private volatile Journal.Survey survey = new Journal.Survey(Set.of(), 0, 0, 0);
+    private volatile @Nullable Long surveyedAtNanos;
     private String lastUnknown = "";
 
     Recovery(JournalContext context, Owner owner, Definitions definitions, Takeover takeover) {
@@ -83,10 +86,19 @@ final class Recovery {
         return survey;
     }
 
+    /** With a long lease, polls are further apart than the lifetime of a survey. */
+    boolean isSurveyCurrent() {
+        Long at = surveyedAtNanos;
+        long lifetime =
+                Math.max(SURVEY_LIFETIME.toNanos(), context.settings().lease().toNanos());
+        return at != null && context.time().nanos() - at <= lifetime;
+    }
+
     private void survey() {
         if (isRunning) {
             surveying.requestAfter(context.settings().pollInterval());
             survey = context.journal().get().survey();
+            surveyedAtNanos = context.time().nanos();
             definitions.addLockNames(survey.lockNames());
         }
     }

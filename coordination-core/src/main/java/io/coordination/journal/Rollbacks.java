@@ -116,7 +116,10 @@ record Rollbacks(JournalContext context, Definitions definitions) {
                 1,
                 Duration.ofNanos(context.time().nanos() - began),
                 isLate.get(),
-                failure);
+                failure,
+                null,
+                true,
+                readable.step().nodeId());
         new Observers<>(context.observers().get()).tell(observer -> observer.rolledBack(report));
         return failure == null ? "" : problem(intent.name(), failure);
     }

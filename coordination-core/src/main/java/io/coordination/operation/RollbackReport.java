@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param took with all attempts
  * @param timedOut whether it did not end in time
  * @param failure why it failed; null if it did not
- * @param again an operation that repeats the rollback, with its key, lock and surroundings; null unless it has ended with a failure
+ * @param again an operation that repeats the rollback, with its key, lock and surroundings; null unless it has ended with a failure, and if it is durable
+ * @param isDurable whether the journal of durable operations repeats the rollback until it succeeds
+ * @param recoveredFrom the node id of the instance that left the operation open in the journal; null if the rollback ran as part of the call
  */
 public record RollbackReport(
         String id,
@@ -19,7 +21,21 @@ public record RollbackReport(
         Duration took,
         boolean timedOut,
         @Nullable Throwable failure,
-        @Nullable Operation<?> again) {
+        @Nullable Operation<?> again,
+        boolean isDurable,
+        @Nullable String recoveredFrom) {
+
+    /** Reports a rollback of an operation that is not durable. */
+    public RollbackReport(
+            String id,
+            String name,
+            int attempts,
+            Duration took,
+            boolean timedOut,
+            @Nullable Throwable failure,
+            @Nullable Operation<?> again) {
+        this(id, name, attempts, took, timedOut, failure, again, false, null);
+    }
 
     /** Reports a rollback that is not to be repeated. */
     public RollbackReport(

@@ -63,7 +63,7 @@ final class Undoing {
     void end(@Nullable Throwable thrown, long now) {
         if (turn().operation.rollback() != null) {
             // The journal of an intercepted operation repeats the rollback, and knows whether it may
-            boolean mayRepeat = thrown != null && turn().operation.interceptor() == null;
+            boolean mayRepeat = thrown != null && !isDurable();
             reports = Turn.with(reports, report(ran, isStopped, thrown, mayRepeat ? again() : null, now));
         }
     }
@@ -80,7 +80,19 @@ final class Undoing {
             int attempts, boolean timedOut, @Nullable Throwable failure, @Nullable Operation<?> again, long now) {
         Turn turn = turn();
         return new RollbackReport(
-                turn.id, turn.operation.name(), attempts, Duration.ofNanos(now - since), timedOut, failure, again);
+                turn.id,
+                turn.operation.name(),
+                attempts,
+                Duration.ofNanos(now - since),
+                timedOut,
+                failure,
+                again,
+                isDurable(),
+                null);
+    }
+
+    private boolean isDurable() {
+        return turn().operation.interceptor() != null;
     }
 
     @SuppressWarnings("try") // the scope is only closed
