@@ -143,6 +143,22 @@ class ArchitectureTests {
             io.coordination.election.LeadershipListener
             io.coordination.election.NotLeaderException
             io.coordination.election.Phase
+            io.coordination.journal.Change
+            io.coordination.journal.DurableOperation
+            io.coordination.journal.DurableOperationBuilder
+            io.coordination.journal.DurableOperationException
+            io.coordination.journal.DurableOperations
+            io.coordination.journal.DurableRollback
+            io.coordination.journal.End
+            io.coordination.journal.Intent
+            io.coordination.journal.Journal
+            io.coordination.journal.JournalContext
+            io.coordination.journal.JournalSettings
+            io.coordination.journal.JournalStatus
+            io.coordination.journal.Progress
+            io.coordination.journal.StoredStep
+            io.coordination.journal.StuckOperation
+            io.coordination.journal.ValueCodec
             io.coordination.lock.AcquireAnswer
             io.coordination.lock.Acquisition
             io.coordination.lock.BlockingLeaseStore
@@ -156,6 +172,7 @@ class ArchitectureTests {
             io.coordination.lock.Lease
             io.coordination.lock.LeaseBatches
             io.coordination.lock.LeaseFrame
+            io.coordination.lock.LeaseGuard
             io.coordination.lock.LeaseLoss
             io.coordination.lock.LeaseLostException
             io.coordination.lock.LeaseRelease
@@ -193,6 +210,7 @@ class ArchitectureTests {
             io.coordination.operation.BodyOutcome
             io.coordination.operation.Dependency
             io.coordination.operation.DependencyFailedException
+            io.coordination.operation.InterceptedCall
             io.coordination.operation.OnAbandoned
             io.coordination.operation.Operation
             io.coordination.operation.OperationBody
@@ -203,6 +221,7 @@ class ArchitectureTests {
             io.coordination.operation.OperationExecutorBuilder
             io.coordination.operation.OperationFailedException
             io.coordination.operation.OperationHandle
+            io.coordination.operation.OperationInterceptor
             io.coordination.operation.OperationObserver
             io.coordination.operation.OperationOptions
             io.coordination.operation.OperationOutcome
@@ -235,10 +254,12 @@ class ArchitectureTests {
             io.coordination.runtime.InterruptibleThread
             io.coordination.runtime.LogText
             io.coordination.runtime.Observers
+            io.coordination.runtime.Outage
             io.coordination.runtime.RunningBody
             io.coordination.runtime.RunningListener
             io.coordination.runtime.SanitizingLogger
             io.coordination.runtime.SecureNonces
+            io.coordination.runtime.SerialTask
             io.coordination.runtime.Stepper
             io.coordination.runtime.SystemScheduler
             io.coordination.runtime.SystemTimeSource

@@ -52,10 +52,12 @@ class ArchitectureTests {
             io.coordination.jdbc.JdbcDurableStore
             io.coordination.jdbc.JdbcFencingGuard
             io.coordination.jdbc.JdbcInbox
+            io.coordination.jdbc.JdbcJournal
             io.coordination.jdbc.JdbcLeaseStore
             io.coordination.jdbc.JdbcOutbox
             io.coordination.jdbc.JdbcRegistry
             io.coordination.jdbc.JdbcStateStore
+            io.coordination.jdbc.JournalTable
             io.coordination.jdbc.LockTable
             io.coordination.jdbc.MailboxTable
             io.coordination.jdbc.NetworkTimeout
@@ -114,6 +116,8 @@ class ArchitectureTests {
             io.coordination.spring.autoconfigure.CoordinationWebSocketAutoConfiguration
             io.coordination.spring.autoconfigure.DeadLettersEndpointAutoConfiguration
             io.coordination.spring.autoconfigure.DeadlockDetectionAutoConfiguration
+            io.coordination.spring.autoconfigure.DurableOperationProperties
+            io.coordination.spring.autoconfigure.DurableOperationsAutoConfiguration
             io.coordination.spring.autoconfigure.DurableTopicsAutoConfiguration
             io.coordination.spring.autoconfigure.ElectionProperties
             io.coordination.spring.autoconfigure.ExactlyOnceAutoConfiguration
@@ -136,6 +140,7 @@ class ArchitectureTests {
             io.coordination.spring.event.StateChanged
             io.coordination.spring.fresh.FreshDataAutoConfiguration
             io.coordination.spring.message.JsonPayloadCodec
+            io.coordination.spring.message.JsonValueCodec
             io.coordination.spring.message.PlainPayloadCodec
             io.coordination.spring.method.AnnotatedMethodsConfiguration
             io.coordination.spring.method.CallInterruptedException
@@ -144,6 +149,7 @@ class ArchitectureTests {
             io.coordination.spring.method.LockNameListener
             io.coordination.spring.method.LockSettings
             io.coordination.spring.method.NumberText
+            io.coordination.spring.method.OperationTransactionAdvisor
             io.coordination.spring.method.SubscriberRegistry
             io.coordination.spring.metrics.BacklogMeters
             io.coordination.spring.metrics.DefaultOperationObservationConvention

@@ -27,7 +27,7 @@ class FileCyclesTests {
             "StateDefinition StateDefinitionBuilder",
             "Transition TransitionBuilder TransitionContext",
             // Values whose public signatures name each other, with their validation
-            "AsyncOperationBody Dependency DependencyOrder Operation OperationBody OperationContext OperationHandle OperationReport RollbackReport",
+            "AsyncOperationBody Dependency DependencyOrder InterceptedCall Operation OperationBody OperationContext OperationHandle OperationInterceptor OperationReport RollbackReport",
             "CoordinationProperties PeerRules PropertyRules",
             "LockNotAcquiredException Refusal",
             "TransitionFailedException TransitionResult",
@@ -35,7 +35,7 @@ class FileCyclesTests {
             "Dialect H2Dialect MySqlDialect OtherDialect PostgresDialect",
             // The state of one operation, claim or handle
             "Caller Run Step Turn Undoing Wait",
-            "OperationCall UnseenWaits",
+            "CallView OperationCall UnseenWaits",
             "Claim Replies",
             "LeaseHandle ThreadFrames");
 

@@ -21,7 +21,7 @@ final class Attempt {
         OPEN,
         /** A success is inserted in a transaction, whose outcome is unknown. */
         IN_TRANSACTION,
-        /** A success was sent on its own, and may still arrive. */
+        /** A success was sent with its commit, and may still arrive. */
         UNANSWERED,
         SUCCESS,
         /** An instance has taken the attempt over. */
@@ -145,6 +145,13 @@ final class Attempt {
         sent = success;
         verdict = how;
         return true;
+    }
+
+    /** The success was sent together with the commit, and neither was answered. So the end of the transaction cannot be awaited. */
+    void mayArriveLater() {
+        if (verdict == Verdict.IN_TRANSACTION) {
+            verdict = Verdict.UNANSWERED;
+        }
     }
 
     /** The journal has this verdict. */

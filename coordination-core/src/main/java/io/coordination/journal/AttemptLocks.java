@@ -21,9 +21,11 @@ final class AttemptLocks {
     private static final String LEADERSHIP = "leader";
 
     private final DistributedLockManager manager;
+    private final Definitions definitions;
     private final List<Lease> kept = new CopyOnWriteArrayList<>();
 
-    AttemptLocks(DistributedLockManager manager) {
+    AttemptLocks(DistributedLockManager manager, Definitions definitions) {
+        this.definitions = definitions;
         this.manager = manager;
     }
 
@@ -41,6 +43,7 @@ final class AttemptLocks {
                 kept.add(around.reenter());
             }
         }
+        definitions.addLockNames(locks.stream().map(Resource::name).toList());
         return List.copyOf(locks);
     }
 

@@ -33,6 +33,7 @@ final class Closings {
 
     private final JournalContext context;
     private final Owner owner;
+    private final LateSteps lateSteps;
     private final Runnable recoverNow;
     private final BlockingQueue<Success> successes = new LinkedBlockingQueue<>(MAXIMUM_WAITING);
     private final Queue<Runnable> failed = new ConcurrentLinkedQueue<>();
@@ -42,7 +43,8 @@ final class Closings {
     Closings(JournalContext context, Owner owner, Runnable recoverNow) {
         this.context = context;
         this.owner = owner;
-        this.recoverNow = recoverNow;
+        this.lateSteps = new LateSteps(context, owner);
+this.recoverNow = recoverNow;
         this.writing = context.task("The cleanup of durable operations", this::writeSuccesses);
         this.retrying = context.task("The end of a durable operation", this::retry);
     }
@@ -91,69 +93,15 @@ final class Closings {
             return;
         }
         if (closing instanceof Attempt.Closing.Release release) {
-            release(attempt.rootId(), release.aborts(), attempt.problem());
-        } else if (closing instanceof Attempt.Closing.Repeat repeat
-                && !repeat.steps().isEmpty()) {
-            repeat(attempt, repeat.steps());
+            owner.release(attempt.rootId(), release.aborts(), attempt.problem());
         }
         owner.leave(attempt.id);
-        recoverNow.run();
-    }
-
-    /** If the replacement fails, an instance has taken the attempt over after the end of its body, and does the same. */
-    private void release(String rootId, List<End> aborts, String problem) {
-        Journal journal = context.journal().get();
-        aborts.forEach(journal::end);
-        Progress running = new Progress(Progress.State.OPEN, owner.id, 0, 0, "", Duration.ZERO);
-        Progress released = problem.isEmpty()
-                ? running.released("", Duration.ZERO)
-                : running.counted().released(problem, context.settings().backoff(1));
-        boolean unused = journal.replace(rootId, running, released);
-    }
-
-    /**
-     * Writes the steps as a new attempt, which recovery undoes. That attempt takes their operation ids again. If a later call has one, a rollback
-     * that does not go by the attempt id would undo that call, and is left out.
-     */
-    private void repeat(RunningAttempt late, List<Attempt.Late> steps) {
-        Journal journal = context.journal().get();
-        String attempt = owner.newAttempt();
-        try {
-            long unused = owner.holdLease();
-            List<End> aborts = new ArrayList<>();
-            boolean isCalledAgain = false;
-            for (int position = 0; position < steps.size(); position++) {
-                Attempt.Late step = steps.get(position);
-                String id = Intent.idOf(attempt, position);
-                boolean takesId = step.intent().hasId() && !isCalledAgain;
-                String holder =
-                        takesId ? journal.begin(step.intent().copy(id, true, step.needsRollback()), owner.id) : "";
-                if (!holder.equals(id)) {
-                    isCalledAgain |= takesId && isLaterCall(holder, step.intent());
-                    boolean isUndone = step.needsRollback() && (!isCalledAgain || step.usesAttemptId());
-                    journal.begin(step.intent().copy(id, false, isUndone), owner.id);
-                    if (step.needsRollback() && !isUndone) {
-                        log.warn(
-                                "The operation {} ran on after it was undone, and was called again since. Its rollback does not run again, as it would"
-                                        + " undo the later call. Check for a late effect, and pass OperationContext.attemptId() to remote systems.",
-                                step.intent().operationId());
-                    }
-                }
-                if (!step.result().isEmpty()) {
-                    aborts.add(End.abort(id, step.result()));
-                }
-            }
-            log.info("The operation {} ran on after it was taken over, and is undone once more.", late.operationId());
-            release(Intent.idOf(attempt, 0), aborts, "");
-        } finally {
-            owner.leave(attempt);
+        if (closing instanceof Attempt.Closing.Repeat repeat && !repeat.steps().isEmpty() && !lateSteps.write(attempt, repeat.steps())) {
+            failed.add(() -> closeNow(attempt, null));
+            retrying.requestAfter(context.settings().pollInterval());
+            return;
         }
-    }
-
-    /** The id may also be with the step itself, or with an earlier copy of it. */
-    private boolean isLaterCall(String holder, Intent intent) {
-        StoredStep step = context.journal().get().step(holder);
-        return step != null && !step.intent().attemptId().equals(intent.attemptId());
+        recoverNow.run();
     }
 
     private void retry() {

@@ -30,6 +30,9 @@ final class DurableCall implements Journaled {
     /** The transaction that the body of a nested step has begun, if it has the step's end. */
     private Journal.@Nullable Transaction ownTransaction;
 
+    /** Whether that transaction has failed, so that its commit may still be under way. */
+    private boolean mayStillCommit;
+
     private volatile Journal.@Nullable Transaction around;
 
     DurableCall(InterceptedCall call, CallArguments arguments, Parts parts) {
@@ -38,12 +41,7 @@ final class DurableCall implements Journaled {
         this.definition = arguments.definition();
         this.parts = parts;
         this.isRoot = call.outer() == null;
-        this.outermost = isRoot ? new Outermost(call, this::toJson, parts) : rootOf(outermost(call), parts);
-    }
-
-    static InterceptedCall outermost(InterceptedCall call) {
-        InterceptedCall outer = call.outer();
-        return outer == null ? call : outermost(outer);
+        this.outermost = isRoot ? new Outermost(call, this::toJson, parts) : rootOf(call.outermost(), parts);
     }
 
     private static Outermost rootOf(InterceptedCall root, Parts parts) {
@@ -146,6 +144,7 @@ final class DurableCall implements Journaled {
         }
         Journal.Transaction own = ownTransaction;
         ownTransaction = null;
+        mayStillCommit |= own != null && !own.isCommitted();
         if (!hasBegun() || result.failure() != null) {
             return result;
         }
@@ -158,6 +157,8 @@ final class DurableCall implements Journaled {
                     throw aborted();
                 }
             }
+            // After a pause that is longer than the retention, the abort of the step has been deleted
+            attempt().ensureNotAborted();
             attempt().tell(state -> state.ended(intent().id()));
             return result;
         } catch (RuntimeException failure) {
@@ -184,6 +185,9 @@ final class DurableCall implements Journaled {
         attempt.tell(state -> state.lose(id, result));
         if (intent().hasRollback()) {
             try {
+                if (mayStillCommit && parts.journal().isEnding(id)) {
+                    throw new IllegalStateException("The transaction of the step has not ended in the database.");
+                }
                 attempt.learnVerdict();
             } catch (RuntimeException failure) {
                 throw DurableOperationException.unavailable(

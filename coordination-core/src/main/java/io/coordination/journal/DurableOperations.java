@@ -87,7 +87,7 @@ public final class DurableOperations implements AutoCloseable {
      */
     public void ensureNotAborted() {
         InterceptedCall call = currentBody();
-        if (call != null && DurableCall.outermost(call).interceptor() instanceof Journaled journaled) {
+        if (call != null && call.outermost().interceptor() instanceof Journaled journaled) {
             journaled.attempt().ensureNotAborted();
         }
     }

@@ -49,7 +49,7 @@ public record Intent(
     }
 
     /** A copy in another attempt. */
-    Intent copy(String newId, boolean takesId, boolean isUndone) {
+    Intent copy(String newId, boolean takesId, boolean needsRollback) {
         return new Intent(
                 newId,
                 attemptId,
@@ -60,7 +60,7 @@ public record Intent(
                 locks,
                 arguments,
                 fingerprint,
-                isUndone,
+                needsRollback,
                 rollbackTimeout);
     }
 }

@@ -1,5 +1,6 @@
 package io.coordination.journal;
 
+import java.util.function.Consumer;
 import io.coordination.lock.Resource;
 import java.time.Duration;
 import java.util.Collection;
@@ -26,6 +27,24 @@ public interface Journal {
 
         /** Inserts an end in this transaction. Returns false if the step has one. */
         boolean end(End end);
+
+        /**
+         * Sends an end together with the commit, if this transaction allows that. The commit fails if the step has one.
+         *
+         * @param sent learns how the commit went, unless the transaction is rolled back before
+         * @return false if {@link #end} must be used instead
+         */
+        default boolean endWithCommit(End end, Consumer<Commit> sent) {
+            return false;
+        }
+
+        /** The answers to an end with a commit. */
+        enum Commit {
+            CONFIRMED,
+            REFUSED,
+            /** Both may still arrive. */
+            UNANSWERED
+        }
 
         /** Runs a check before the commit. If that throws, the transaction is rolled back. */
         void beforeCommit(Runnable check);

@@ -75,7 +75,7 @@ record LockGuard(Parts parts, Takeover takeover) implements LeaseGuard {
     /** An operation that has lost its lease acquires a new one for its rollback. */
     private static Set<String> attemptOf(@Nullable OperationContext caller) {
         InterceptedCall call = InterceptedCall.of(caller);
-        return call != null && DurableCall.outermost(call).interceptor() instanceof Journaled journaled
+        return call != null && call.outermost().interceptor() instanceof Journaled journaled
                 ? Set.of(journaled.attempt().id)
                 : Set.of();
     }

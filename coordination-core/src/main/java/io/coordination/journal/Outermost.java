@@ -36,7 +36,7 @@ final class Outermost implements Journaled {
         this.call = call;
         this.toJson = toJson;
         this.parts = parts;
-        this.attempt = new RunningAttempt(parts, call.id());
+        this.attempt = new RunningAttempt(parts.context(), parts.owner(), parts.definitions(), call.id());
     }
 
     @Override
@@ -92,7 +92,7 @@ final class Outermost implements Journaled {
         ownTransaction = transaction;
         committedValue = result;
         transaction.beforeCommit(attempt::ensureNotAborted);
-        attempt.succeedIn(transaction, attempt.success(json));
+        attempt.succeedWithCommit(transaction, attempt.success(json));
     }
 
     @Override

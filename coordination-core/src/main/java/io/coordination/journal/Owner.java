@@ -1,5 +1,6 @@
 package io.coordination.journal;
 
+import java.util.List;
 import io.coordination.runtime.SecureNonces;
 import io.coordination.runtime.SerialTask;
 import io.coordination.time.Moment;
@@ -120,6 +121,17 @@ final class Owner {
         if (left != null) {
             left.complete(true);
         }
+    }
+
+    /** Leaves an attempt to recovery. If the replacement fails, an instance has taken it over after the end of its body. */
+    void release(String rootId, List<End> aborts, String problem) {
+        Journal journal = context.journal().get();
+        aborts.forEach(journal::end);
+        Progress running = new Progress(Progress.State.OPEN, id, 0, 0, "", Duration.ZERO);
+        Progress released = problem.isEmpty()
+                ? running.released("", Duration.ZERO)
+                : running.counted().released(problem, context.settings().backoff(1));
+        boolean unused = journal.replace(rootId, running, released);
     }
 
     /** Waits until this process no longer works on an attempt. Returns false if the time is up first. */

@@ -1,6 +1,5 @@
 package io.coordination.journal;
 
-import io.coordination.lock.Resource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,7 +19,8 @@ final class RunningAttempt {
 
     final String id;
 
-    private final Parts parts;
+    private final Journal journal;
+    private final Owner owner;
     private final String operationId;
     private final Attempt state;
     private final AtomicInteger positions = new AtomicInteger();
@@ -30,16 +30,20 @@ final class RunningAttempt {
     /** The transaction that has the verdict; null if none was written in one. */
     private volatile Journal.@Nullable Transaction transaction;
 
+    /** Whether the insert of the verdict has returned. The caller may commit although it has failed. */
+    private volatile boolean isInserted;
+
     private volatile String problem = "";
 
     final AttemptLocks locks;
 
-    RunningAttempt(Parts parts, String operationId) {
-        this.parts = parts;
+    RunningAttempt(JournalContext context, Owner owner, Definitions definitions, String operationId) {
+        this.journal = context.journal().get();
+        this.owner = owner;
         this.operationId = operationId;
-        this.id = parts.owner().newAttempt();
+        this.id = owner.newAttempt();
         this.state = new Attempt(id);
-        this.locks = new AttemptLocks(parts.context().locks().get());
+        this.locks = new AttemptLocks(context.locks().get(), definitions);
     }
 
     String rootId() {
@@ -70,12 +74,11 @@ final class RunningAttempt {
     @Nullable
     String begin(Intent intent) {
         if (intent.isRoot()) {
-            leaseMark = parts.owner().holdLease();
+            leaseMark = owner.holdLease();
         }
-        parts.definitions()
-                .addLockNames(intent.locks().stream().map(Resource::name).toList());
+        
         tell(attempt -> attempt.writes(intent));
-        String holder = parts.journal().begin(intent, parts.owner().id);
+        String holder = journal.begin(intent, owner.id);
         if (!holder.equals(intent.id())) {
             tell(attempt -> attempt.isDuplicate(intent.id()));
             return holder;
@@ -86,7 +89,7 @@ final class RunningAttempt {
         }
         if (!ask(attempt -> attempt.begins(intent.id()))) {
             if (!intent.isRoot()) {
-                parts.journal().write(List.of(new Change(intent, Change.Kind.DELETE)));
+                journal.write(List.of(new Change(intent, Change.Kind.DELETE)));
             }
             throw refusal(null);
         }
@@ -94,7 +97,7 @@ final class RunningAttempt {
     }
 
     void readRoot() {
-        StoredStep root = parts.journal().step(rootId());
+        StoredStep root = journal.step(rootId());
         tell(attempt -> attempt.read(root));
     }
 
@@ -106,12 +109,12 @@ final class RunningAttempt {
         }
         if (carrier == null || ask(Attempt::verdict) != Attempt.Verdict.IN_TRANSACTION) {
             readRoot();
-        } else if (carrier.isCommitted()) {
+        } else if (isInserted && carrier.isCommitted()) {
             tell(attempt -> attempt.decided(true));
-        } else if (!carrier.isOver() || parts.journal().isEnding(rootId())) {
+        } else if (!carrier.isOver() || journal.isEnding(rootId())) {
             throw refusal(null);
         } else {
-            StoredStep root = parts.journal().step(rootId());
+            StoredStep root = journal.step(rootId());
             tell(attempt -> attempt.readAfterTransaction(root));
         }
     }
@@ -125,21 +128,47 @@ final class RunningAttempt {
 
     /** Inserts the verdict in a transaction, which must not commit if this throws. */
     void succeedIn(Journal.Transaction carrier, End success) {
+        entrust(carrier, success);
+        insert(carrier, success);
+    }
+
+    /** As {@link #succeedIn}, for a transaction whose commit follows at once. Where both travel together, it holds its connection no longer for it. */
+    void succeedWithCommit(Journal.Transaction carrier, End success) {
+        entrust(carrier, success);
+        Consumer<Journal.Transaction.Commit> sent = commit -> {
+            isInserted = commit == Journal.Transaction.Commit.CONFIRMED;
+            if (commit == Journal.Transaction.Commit.UNANSWERED) {
+                tell(Attempt::mayArriveLater);
+            }
+        };
+        if (!carrier.endWithCommit(success, sent)) {
+            insert(carrier, success);
+        }
+    }
+
+    private void entrust(Journal.Transaction carrier, End success) {
+        ensureNotAborted();
         if (!ask(attempt -> attempt.sends(success, Attempt.Verdict.IN_TRANSACTION))) {
             throw refusal(null);
         }
+        isInserted = false;
         transaction = carrier;
+    }
+
+    private void insert(Journal.Transaction carrier, End success) {
         if (!carrier.end(success)) {
             tell(attempt -> attempt.decided(false));
             throw refusal(null);
         }
+        isInserted = true;
     }
 
     /** Commits the verdict on its own. It may be repeated until the attempt is decided. */
     void succeed(End success) {
-        Object unused = ask(attempt -> attempt.sends(success, Attempt.Verdict.UNANSWERED));
-        End verdict = ask(Attempt::isDecided) ? null : parts.journal().end(success);
-        if (verdict != null && parts.owner().isUnbroken(leaseMark)) {
+        readRootAfterPause();
+Object unused = ask(attempt -> attempt.sends(success, Attempt.Verdict.UNANSWERED));
+        End verdict = ask(Attempt::isDecided) ? null : journal.end(success);
+        if (verdict != null && owner.isUnbroken(leaseMark)) {
             tell(attempt -> attempt.decided(verdict.isSuccess()));
         } else if (verdict != null) {
             // After a pause that is longer than the retention, an abort has been deleted with the root
@@ -147,11 +176,15 @@ final class RunningAttempt {
         }
     }
 
+    private void readRootAfterPause() {
+        if (ask(Attempt::hasBegun) && !owner.isUnbroken(leaseMark)) {
+            readRoot();
+        }
+    }
+
     void ensureNotAborted() {
         try {
-            if (ask(Attempt::hasBegun) && !parts.owner().isUnbroken(leaseMark)) {
-                readRoot();
-            }
+            readRootAfterPause();
         } catch (RuntimeException failure) {
             throw DurableOperationException.unavailable(
                     "The operation " + operationId + " cannot commit after the end of its lease", failure);

@@ -1,92 +1,65 @@
 package io.coordination.operation;
 
-import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One call of an operation, as its {@link OperationInterceptor} sees it. Not for applications. Safe for any thread. */
-public final class InterceptedCall {
+public interface InterceptedCall {
 
-    private final OperationCall<?> call;
-
-    InterceptedCall(OperationCall<?> call) {
-        this.call = call;
+    /** The context of a call that can be intercepted. */
+    interface Source {
+        InterceptedCall intercepted();
     }
 
-    /** {@return the call that has this context; null for the context of an application's own executor} */
-    public static @Nullable InterceptedCall of(@Nullable OperationContext context) {
-        return context instanceof OperationCall<?> call ? new InterceptedCall(call) : null;
+    /** {@return the call that has this context; null for none, or for the context of an application's own executor} */
+    static @Nullable InterceptedCall of(@Nullable OperationContext context) {
+        return context instanceof Source call ? call.intercepted() : null;
     }
 
-    public OperationContext context() {
-        return call;
-    }
+    OperationContext context();
 
-    public Operation<?> operation() {
-        return call.operation;
-    }
+    Operation<?> operation();
 
-    public OperationOptions options() {
-        return call.options;
-    }
+    OperationOptions options();
 
     /** {@return the given or generated id} Unlike {@link OperationContext#id}, it does not make the executor remember a generated one. */
-    public String id() {
-        return call.id;
-    }
+    String id();
 
-    public boolean isAsync() {
-        return call.operation.isAsync();
-    }
+    boolean isAsync();
 
     /** {@return the call whose failure undoes this one; null if there is none} */
-    public @Nullable InterceptedCall outer() {
-        return call.isForRollback ? null : of((OperationCall<?>) call.outer);
+    @Nullable
+    InterceptedCall outer();
+
+    /** {@return the outermost of the calls whose failure undoes this one, or this one} */
+    default InterceptedCall outermost() {
+        InterceptedCall outer = outer();
+        return outer == null ? this : outer.outermost();
     }
 
-    public @Nullable OperationInterceptor interceptor() {
-        return call.interceptor;
-    }
+    @Nullable
+    OperationInterceptor interceptor();
 
     /** Intercepts the rest of a running call, unless it has an interceptor. Returns the one that it has afterwards. */
-    public OperationInterceptor interceptIfAbsent(OperationInterceptor interceptor) {
-        return call.owner.locked(() -> {
-            OperationInterceptor present = Objects.requireNonNullElse(call.interceptor, interceptor);
-            call.interceptor = present;
-            return present;
-        });
-    }
+    OperationInterceptor interceptIfAbsent(OperationInterceptor interceptor);
 
     /** Declares that the body is a rollback. Operations that it calls then stand on their own. */
-    public void markAsRollback() {
-        boolean unused = call.owner.locked(() -> call.isRollback = true);
-    }
+    void markAsRollback();
 
-    public boolean isUndoing() {
-        return call.undoing != null;
-    }
+    boolean isUndoing();
 
     /** {@return whether it was called in a transaction that has not ended} */
-    public boolean isInTransaction() {
-        return call.owner.locked(() -> call.forgetTransaction != null);
-    }
+    boolean isInTransaction();
 
     /** {@return whether it has succeeded, and was not lost with a transaction since} */
-    public boolean hasSucceeded() {
-        return call.owner.locked(() -> call.begun().hasSucceeded());
-    }
+    boolean hasSucceeded();
 
     /**
      * Waits for the operations that still run within this one. From then on, no time-out or cancellation ends this attempt.
      *
      * @return false if it was cancelled before
      */
-    public boolean beginCommit() {
-        return call.owner.beginCommit(call);
-    }
+    boolean beginCommit();
 
     /** {@return the exception for a call whose id is taken} */
-    public OperationRejectedException duplicate(String message) {
-        return new OperationRejectedException(call.id, OperationRejectedException.Reason.DUPLICATE, List.of(), message);
-    }
+    OperationRejectedException duplicate(String message);
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A submitted operation: its handle, the context of its body, and what its threads need beside the {@link Turn}. */
 final class OperationCall<T extends @Nullable Object> extends Turn
-        implements ResultFuture.Source, OperationHandle<T>, OperationContext {
+        implements ResultFuture.Source, OperationHandle<T>, OperationContext, InterceptedCall.Source {
 
     /** The executor that runs the operation. */
     interface Owner {
@@ -191,6 +191,11 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     @Override
     public int attempt() {
         return owner.locked(() -> begun().attempt);
+    }
+
+    @Override
+    public InterceptedCall intercepted() {
+        return new CallView(this);
     }
 
     @Override

@@ -93,7 +93,7 @@ final class UserCode {
     private @Nullable OperationInterceptor interceptor() {
         OperationInterceptor.Factory factory = call.operation.interceptor();
         if (factory != null && call.interceptor == null) {
-            call.interceptor = factory.create(new InterceptedCall(call));
+            call.interceptor = factory.create(call.intercepted());
         } else if (factory == null && call.outer instanceof OperationCall<?> outer && !call.isForRollback) {
             OperationInterceptor around = outer.interceptor;
             if (around != null && call.operation.rollback() != null) {

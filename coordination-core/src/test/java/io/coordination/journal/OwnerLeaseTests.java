@@ -1,10 +1,12 @@
 package io.coordination.journal;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.coordination.time.Moment;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class OwnerLeaseTests {
 
     private final OwnerLease lease = new OwnerLease(Duration.ofSeconds(10));

@@ -1,5 +1,6 @@
 package io.coordination.jdbc;
 
+import org.springframework.transaction.PlatformTransactionManager;
 import io.coordination.jdbc.ConnectionPool.Purpose;
 import io.coordination.jdbc.Dialect.Commit;
 import io.coordination.journal.Change;
@@ -38,7 +39,8 @@ public final class JdbcJournal implements Journal, AutoCloseable {
 
     private final DedicatedConnections connections;
     private final CallersTransaction transaction;
-    private final JournalTables tables;
+    private final @Nullable CommitPipeline pipeline;
+private final JournalTables tables;
     private final JournalInserts inserts;
     private final JournalChanges changes;
     private final JournalQueries queries;
@@ -56,8 +58,13 @@ public final class JdbcJournal implements Journal, AutoCloseable {
     private final Batches<String, Optional<String>> idReads;
     private final Batches<String, Boolean> probes;
 
-    /** Opens nothing yet. */
-    public JdbcJournal(DataSource dataSource, JournalTable table, String nodeId, JournalSettings settings) {
+    /**
+     * Opens nothing yet.
+     *
+     * @param transactions gets a listener if its commits can carry a verdict; null if the application has no single manager
+     */
+    public JdbcJournal(DataSource dataSource, @Nullable PlatformTransactionManager transactions, JournalTable table, String nodeId, JournalSettings settings) {
+        pipeline = CommitPipeline.attachTo(transactions, dataSource);
         connections = DedicatedConnections.forOperations(dataSource, table);
         transaction = new CallersTransaction(dataSource);
         tables = new JournalTables(table, nodeId, connections);
@@ -143,7 +150,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
 
     @Override
     public @Nullable Transaction transaction() {
-        return JournalTransaction.current(transaction, inserts);
+        return JournalTransaction.current(transaction, inserts, pipeline);
     }
 
     @Override

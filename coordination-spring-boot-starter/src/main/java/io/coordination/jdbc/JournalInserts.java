@@ -116,12 +116,16 @@ record JournalInserts(JournalTables tables) {
     /** Returns false if the step has an end. */
     boolean endIn(JdbcTemplate transaction, End end) {
         try {
-            String sql = "insert into " + endTable() + " values (?, ?, ?, ?)"
-                    + Dialect.of(transaction).unlessPresent();
-            return transaction.update(sql, JournalRows.ofEnd(end).toArray()) == 1;
+            Sql insert = insertOf(end).add(Dialect.of(transaction).unlessPresent());
+            return transaction.update(insert.text(), insert.values()) == 1;
         } catch (DuplicateKeyException present) {
             return false;
         }
+    }
+
+    /** Fails if the step has an end. */
+    Sql insertOf(End end) {
+        return new Sql("insert into " + endTable() + " values (?, ?, ?, ?)", JournalRows.ofEnd(end).toArray());
     }
 
     private String endTable() {

@@ -1,5 +1,8 @@
 package io.coordination.jdbc;
 
+import io.coordination.jdbc.Dialect.Commit;
+import java.util.function.Consumer;
+import org.springframework.dao.DataAccessException;
 import io.coordination.journal.End;
 import io.coordination.journal.Journal;
 import javax.sql.DataSource;
@@ -14,25 +17,27 @@ final class JournalTransaction implements Journal.Transaction, TransactionSynchr
 
     private final CallersTransaction transaction;
     private final JournalInserts inserts;
-    private final boolean canWrite;
+    private final @Nullable CommitPipeline pipeline;
+private final boolean canWrite;
     private final Outcome outcome = Outcome.watch();
     private Runnable check = () -> {};
     private volatile boolean isOver;
 
-    private JournalTransaction(CallersTransaction transaction, JournalInserts inserts) {
+    private JournalTransaction(CallersTransaction transaction, JournalInserts inserts, @Nullable CommitPipeline pipeline) {
         this.transaction = transaction;
         this.inserts = inserts;
+this.pipeline = pipeline;
         this.canWrite = !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
                 && !isRouted(transaction.dataSource())
                 && transaction.isActive();
     }
 
     /** Null if the thread has none. */
-    static @Nullable JournalTransaction current(CallersTransaction transaction, JournalInserts inserts) {
+    static @Nullable JournalTransaction current(CallersTransaction transaction, JournalInserts inserts, @Nullable CommitPipeline pipeline) {
         if (!transaction.isAnyActive()) {
             return null;
         }
-        JournalTransaction current = new JournalTransaction(transaction, inserts);
+        JournalTransaction current = new JournalTransaction(transaction, inserts, pipeline);
         TransactionSynchronizationManager.registerSynchronization(current);
         return current;
     }
@@ -51,6 +56,22 @@ final class JournalTransaction implements Journal.Transaction, TransactionSynchr
     @Override
     public boolean end(End end) {
         return transaction.runInside(jdbc -> inserts.endIn(jdbc, end));
+    }
+
+    @Override
+    public boolean endWithCommit(End end, Consumer<Commit> sent) {
+        return pipeline != null && pipeline.sendWithCommit(transaction, inserts.insertOf(end), commit -> {
+            Commit answer = Commit.UNANSWERED;
+            try {
+                commit.run();
+                answer = Commit.CONFIRMED;
+            } catch (DataAccessException failure) {
+                answer = SqlErrors.isOfTheStatement(failure) ? Commit.REFUSED : Commit.UNANSWERED;
+                throw failure;
+            } finally {
+                sent.accept(answer);
+            }
+        });
     }
 
     @Override

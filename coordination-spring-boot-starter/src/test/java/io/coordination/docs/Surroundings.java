@@ -1,5 +1,6 @@
 package io.coordination.docs;
 
+import io.coordination.journal.DurableOperations;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.connection.ConnectionStateSynchronizer;
 import io.coordination.election.InstanceCoordinator;
@@ -24,6 +25,9 @@ public abstract class Surroundings {
 
     @Autowired
     protected AtomicOperationExecutor operations;
+
+    @Autowired
+    protected DurableOperations durable;
 
     @Autowired
     protected CrossInstanceSynchronizer messages;
@@ -85,6 +89,14 @@ public abstract class Surroundings {
         public Receipt charge(Order order) {
             done.add("charge " + order);
             return new Receipt(order.id());
+        }
+
+        public Receipt charge(Order order, String key) {
+            return charge(order);
+        }
+
+        public void refund(Order order, String key) {
+            refund(order);
         }
 
         public void refund(Order order) {

@@ -39,22 +39,8 @@ public record DurableOperationProperties(
         return new JournalSettings(lease, retention, size(), recoveryConcurrency, retryBackoff, maximumRetryBackoff);
     }
 
-    private int size() {
+    int size() {
         return (int) Math.max(0, Math.min(Integer.MAX_VALUE, maximumSize.toBytes()));
     }
 
-    /** Checks one value at a time, beside values that are valid. */
-    void check(PropertyRules rules) {
-        Duration any = Duration.ofSeconds(1);
-        String prefix = "operations.durable.";
-        rules.accepted(prefix + "lease", () -> new JournalSettings(lease, any, 1, 1, any, any));
-        rules.accepted(prefix + "retention", () -> new JournalSettings(any, retention, 1, 1, any, any));
-        rules.accepted(prefix + "maximum-size", () -> new JournalSettings(any, any, size(), 1, any, any));
-        rules.accepted(
-                prefix + "recovery-concurrency", () -> new JournalSettings(any, any, 1, recoveryConcurrency, any, any));
-        rules.accepted(prefix + "retry-backoff", () -> new JournalSettings(any, any, 1, 1, retryBackoff, any));
-        rules.accepted(
-                prefix + "maximum-retry-backoff", () -> new JournalSettings(any, any, 1, 1, any, maximumRetryBackoff));
-        rules.accepted(prefix + "table", () -> new JournalTable(table, ""));
-    }
 }

@@ -1,5 +1,6 @@
 package io.coordination.spring.autoconfigure;
 
+import org.springframework.transaction.PlatformTransactionManager;
 import io.coordination.jdbc.JdbcJournal;
 import io.coordination.jdbc.JournalTable;
 import io.coordination.journal.DurableOperations;
@@ -118,12 +119,11 @@ public final class DurableOperationsAutoConfiguration {
         @Lazy
         @ConditionalOnMissingBean(Journal.class)
         @DependsOnDatabaseInitialization
-        Journal coordinationJournal(DataSources databases, CoordinationProperties properties, OwnProcess own) {
+        Journal coordinationJournal(DataSources databases, ObjectProvider<PlatformTransactionManager> transactions, CoordinationProperties properties, OwnProcess own) {
             DurableOperationProperties durable = properties.operations().durable();
             boolean isLate = databases.createJournal(durable.table());
             JdbcJournal journal = new JdbcJournal(
-                    databases.ofApplication(),
-                    new JournalTable(durable.table(), databases.application),
+                    databases.ofApplication(), transactions.getIfUnique(), new JournalTable(durable.table(), databases.application),
                     own.nodeId(),
                     durable.settings());
             try {

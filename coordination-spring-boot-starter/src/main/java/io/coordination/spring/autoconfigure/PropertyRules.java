@@ -1,5 +1,7 @@
 package io.coordination.spring.autoconfigure;
 
+import io.coordination.jdbc.JournalTable;
+import io.coordination.journal.JournalSettings;
 import io.coordination.ProcessId;
 import io.coordination.causal.MessageSettings;
 import io.coordination.causal.Subscriber;
@@ -37,7 +39,7 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
         check(properties.locks());
         checkExecutor(properties.operations());
         checkOptions(properties.operations());
-        properties.operations().durable().check(this);
+        check(properties.operations().durable());
         check(properties.messages());
         properties.election().groups().forEach(this::check);
         check(properties.jdbc());
@@ -104,6 +106,20 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
         accepted("operations.retry-backoff", () -> any.withRetries(0, operations.retryBackoff()));
         accepted("operations.rollback-timeout", () -> any.withRollbackTimeout(operations.rollbackTimeout()));
         accepted("operations.rollback-attempts", () -> any.withRollbackAttempts(operations.rollbackAttempts()));
+    }
+
+    private void check(DurableOperationProperties durable) {
+        Duration any = Duration.ofSeconds(1);
+        String prefix = "operations.durable.";
+        accepted(prefix + "lease", () -> new JournalSettings(durable.lease(), any, 1, 1, any, any));
+        accepted(prefix + "retention", () -> new JournalSettings(any, durable.retention(), 1, 1, any, any));
+        accepted(prefix + "maximum-size", () -> new JournalSettings(any, any, durable.size(), 1, any, any));
+        accepted(
+                prefix + "recovery-concurrency", () -> new JournalSettings(any, any, 1, durable.recoveryConcurrency(), any, any));
+        accepted(prefix + "retry-backoff", () -> new JournalSettings(any, any, 1, 1, durable.retryBackoff(), any));
+        accepted(
+                prefix + "maximum-retry-backoff", () -> new JournalSettings(any, any, 1, 1, any, durable.maximumRetryBackoff()));
+        accepted(prefix + "table", () -> new JournalTable(durable.table(), ""));
     }
 
     private void check(MessageProperties messages) {

@@ -24,7 +24,7 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Hints for native images about the annotated methods of a bean: the methods and their rollbacks are called by reflection, expressions read properties, and payloads
- * of listeners are deserialized.
+ * of listeners and the values of durable operations are deserialized.
  */
 final class AnnotatedMethodHints implements BeanRegistrationAotProcessor {
 
@@ -75,6 +75,10 @@ final class AnnotatedMethodHints implements BeanRegistrationAotProcessor {
             new RollbackMethod.Finder(operation.rollback(), method, type)
                     .named()
                     .forEach(rollback -> registerCall(rollback, type, hints));
+            if (operation.durable()) {
+                new BindingReflectionHintsRegistrar().registerReflectionHints(hints, method.getGenericParameterTypes());
+                new BindingReflectionHintsRegistrar().registerReflectionHints(hints, method.getGenericReturnType());
+            }
             registerExpression(operation.id(), attributes, hints);
             registerExpression(operation.key(), attributes, hints);
             Arrays.stream(operation.dependsOn())

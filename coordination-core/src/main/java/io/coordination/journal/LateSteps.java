@@ -1,0 +1,84 @@
+package io.coordination.journal;
+
+import io.coordination.runtime.SanitizingLogger;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+/**
+ * Has steps undone once more that ran on after their attempt was taken over. It writes them as a new attempt, which takes their operation ids again. If
+ * a later call has one, a rollback that does not go by the attempt id would undo that call, and is left out.
+ */
+record LateSteps(JournalContext context, Owner owner) {
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.operation");
+
+    /** Returns false if it must be called again later. */
+    boolean write(RunningAttempt late, List<Attempt.Late> steps) {
+        boolean needsIds = steps.stream().anyMatch(step -> step.intent().hasId())
+                && steps.stream().anyMatch(step -> step.needsRollback() && !step.usesAttemptId());
+        if (needsIds && context.read(late.id).isOpen()) {
+            // It still has the ids
+            return false;
+        }
+        String attempt = owner.newAttempt();
+        try {
+            long unused = owner.holdLease();
+            String rootId = Intent.idOf(attempt, 0);
+            List<End> aborts = copy(steps, attempt, needsIds);
+            StoredStep root = aborts == null ? null : context.journal().get().step(rootId);
+            // A takeover of the copy may have missed its last steps
+            if (aborts == null || root == null || root.end() != null) {
+                return false;
+            }
+            owner.release(rootId, aborts, "");
+            log.info("The operation {} ran on after it was taken over, and is undone once more.", late.operationId());
+            return true;
+        } finally {
+            owner.leave(attempt);
+        }
+    }
+
+    /** Returns the results of the copies; null if an earlier copy still has an id. */
+    private @Nullable List<End> copy(List<Attempt.Late> steps, String attempt, boolean needsIds) {
+        Journal journal = context.journal().get();
+        List<End> aborts = new ArrayList<>();
+        boolean isCalledAgain = false;
+        for (int position = 0; position < steps.size(); position++) {
+            Attempt.Late step = steps.get(position);
+            String id = Intent.idOf(attempt, position);
+            boolean isWritten = false;
+            if (needsIds && step.intent().hasId() && !isCalledAgain) {
+                String holder = journal.begin(step.intent().copy(id, true, step.needsRollback()), owner.id);
+                isWritten = holder.equals(id);
+                if (!isWritten && !isLaterCall(holder, step.intent())) {
+                    return null;
+                }
+                isCalledAgain = !isWritten;
+            }
+            if (!isWritten) {
+                boolean isLeftOut = step.needsRollback() && isCalledAgain && !step.usesAttemptId();
+                journal.begin(step.intent().copy(id, false, step.needsRollback() && !isLeftOut), owner.id);
+                if (isLeftOut) {
+                    warnOfLateEffect(step.intent());
+                }
+            }
+            if (!step.result().isEmpty()) {
+                aborts.add(End.abort(id, step.result()));
+            }
+        }
+        return aborts;
+    }
+
+    private boolean isLaterCall(String holder, Intent intent) {
+        StoredStep step = context.journal().get().step(holder);
+        return step != null && !step.intent().attemptId().equals(intent.attemptId());
+    }
+
+    private static void warnOfLateEffect(Intent step) {
+        log.warn(
+                "The operation {} ran on after it was undone, and was called again since. Its rollback does not run again, as it would"
+                        + " undo the later call. Check for a late effect, and pass OperationContext.attemptId() to remote systems.",
+                step.operationId());
+    }
+}

@@ -1,0 +1,83 @@
+package io.coordination.operation;
+
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Shows an {@link OperationCall} to its interceptor. */
+record CallView(OperationCall<?> call) implements InterceptedCall {
+
+    @Override
+    public OperationContext context() {
+        return call;
+    }
+
+    @Override
+    public Operation<?> operation() {
+        return call.operation;
+    }
+
+    @Override
+    public OperationOptions options() {
+        return call.options;
+    }
+
+    @Override
+    public String id() {
+        return call.id;
+    }
+
+    @Override
+    public boolean isAsync() {
+        return call.operation.isAsync();
+    }
+
+    @Override
+    public @Nullable InterceptedCall outer() {
+        return !call.isForRollback && call.outer instanceof OperationCall<?> outer ? new CallView(outer) : null;
+    }
+
+    @Override
+    public @Nullable OperationInterceptor interceptor() {
+        return call.interceptor;
+    }
+
+    @Override
+    public OperationInterceptor interceptIfAbsent(OperationInterceptor interceptor) {
+        return call.owner.locked(() -> {
+            OperationInterceptor present = Objects.requireNonNullElse(call.interceptor, interceptor);
+            call.interceptor = present;
+            return present;
+        });
+    }
+
+    @Override
+    public void markAsRollback() {
+        boolean unused = call.owner.locked(() -> call.isRollback = true);
+    }
+
+    @Override
+    public boolean isUndoing() {
+        return call.undoing != null;
+    }
+
+    @Override
+    public boolean isInTransaction() {
+        return call.owner.locked(() -> call.forgetTransaction != null);
+    }
+
+    @Override
+    public boolean hasSucceeded() {
+        return call.owner.locked(() -> call.begun().hasSucceeded());
+    }
+
+    @Override
+    public boolean beginCommit() {
+        return call.owner.beginCommit(call);
+    }
+
+    @Override
+    public OperationRejectedException duplicate(String message) {
+        return new OperationRejectedException(call.id, OperationRejectedException.Reason.DUPLICATE, List.of(), message);
+    }
+}

@@ -1,0 +1,114 @@
+package io.coordination.jdbc;
+
+import java.sql.PreparedStatement;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+/**
+ * Sends a last statement together with the commit of a transaction on PostgreSQL. That saves a round trip, and a paused process cannot stop between the
+ * two. It works only with Spring's own manager for JDBC, which does nothing between its last listener and the commit. Others, such as that of JPA, write
+ * during their commit.
+ */
+final class CommitPipeline implements TransactionExecutionListener {
+
+    private final JdbcTransactionManager manager;
+    private final ThreadLocal<Deque<Open>> open = ThreadLocal.withInitial(ArrayDeque::new);
+
+    private static final class Open {
+        final TransactionExecution transaction;
+
+        /** Null for a savepoint. */
+        final @Nullable Object connection;
+
+        @Nullable
+        Runnable commit;
+
+        Open(TransactionExecution transaction, @Nullable Object connection) {
+            this.transaction = transaction;
+            this.connection = connection;
+        }
+    }
+
+    private CommitPipeline(JdbcTransactionManager manager) {
+        this.manager = manager;
+    }
+
+    /** Null unless the manager is the plain one of this data source. */
+    static @Nullable CommitPipeline attachTo(@Nullable PlatformTransactionManager manager, DataSource dataSource) {
+        if (!(manager instanceof JdbcTransactionManager plain) || plain.getClass() != JdbcTransactionManager.class || plain.getDataSource() != dataSource) {
+            return null;
+        }
+        CommitPipeline pipeline = new CommitPipeline(plain);
+        // A copy, as transactions may be running
+        List<TransactionExecutionListener> listeners = new ArrayList<>(plain.getTransactionExecutionListeners());
+        listeners.add(pipeline);
+        plain.setTransactionExecutionListeners(listeners);
+        return pipeline;
+    }
+
+    /**
+     * Returns false if the transaction of the calling thread must run the statement itself.
+     *
+     * @param around runs the statement and the commit, or throws
+     */
+    boolean sendWithCommit(CallersTransaction transaction, Sql statement, Consumer<Runnable> around) {
+        Open current = open.get().peek();
+        if (current == null
+                || current.commit != null
+                || current.connection != connection()
+                || !isLastListener()
+                || !transaction.runInside(jdbc -> Dialect.of(jdbc).canPipeline(jdbc))) {
+            return false;
+        }
+        // If the statement fails, the server skips the commit. After the commit, the manager's own sends nothing.
+        current.commit = () -> around.accept(() -> transaction.runInside(jdbc -> jdbc.execute(statement.text() + "; commit", (PreparedStatement both) -> {
+            new ArgumentPreparedStatementSetter(statement.values()).setValues(both);
+            return both.execute();
+        })));
+        return true;
+    }
+
+    private boolean isLastListener() {
+        return manager.getTransactionExecutionListeners() instanceof List<?> all && equals(all.get(all.size() - 1));
+    }
+
+    private @Nullable Object connection() {
+        return TransactionSynchronizationManager.getResource(Objects.requireNonNull(manager.getDataSource()));
+    }
+
+    @Override
+    public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+        if (failure == null) {
+            open.get().push(new Open(transaction, transaction.isNested() ? null : connection()));
+        }
+    }
+
+    @Override
+    public void beforeCommit(TransactionExecution transaction) {
+        Open current = open.get().peek();
+        if (current != null && current.transaction.equals(transaction) && current.commit != null) {
+            current.commit.run();
+        }
+    }
+
+    @Override
+    public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
+        afterRollback(transaction, failure);
+    }
+
+    @Override
+    public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
+        open.get().removeIf(each -> each.transaction.equals(transaction));
+    }
+}

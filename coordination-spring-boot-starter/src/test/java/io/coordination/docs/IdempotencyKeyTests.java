@@ -1,0 +1,102 @@
+package io.coordination.docs;
+
+import io.coordination.annotation.AtomicOperation;
+import io.coordination.journal.DurableOperationException;
+import io.coordination.operation.OperationRejectedException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpResponse;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
+import static org.assertj.core.api.Assertions.assertThat;
+import static io.coordination.journal.DurableOperationException.Reason.OTHER_ARGUMENTS;
+import io.coordination.docs.Surroundings.Order;
+import io.coordination.docs.Surroundings.Receipt;
+import jakarta.servlet.Filter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
+import java.security.Principal;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.http.ProblemDetail;
+import java.net.http.HttpRequest;
+/** The example of the manual for an {@code Idempotency-Key} header. */
+class IdempotencyKeyTests {
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    @Import({Orders.class, Checkout.class})
+    static class Application {
+
+        @Bean
+        Filter userFromHeader() {
+            return (request, response, chain) -> chain.doFilter(
+                    new HttpServletRequestWrapper((HttpServletRequest) request) {
+                        @Override
+                        public Principal getUserPrincipal() {
+                            return () -> getHeader("User");
+                        }
+                    },
+                    response);
+        }
+    }
+
+    static class Checkout {
+        private final AtomicLong charges = new AtomicLong();
+
+        @AtomicOperation(name = "charge", id = "#key", durable = true)
+        public Receipt charge(String key, Order order) {
+            return new Receipt(charges.incrementAndGet());
+        }
+    }
+
+    @RestController
+    static class Orders {
+        private final Checkout checkout;
+
+        Orders(Checkout checkout) {
+            this.checkout = checkout;
+        }
+
+@PostMapping("/orders")
+Receipt order(@RequestHeader("Idempotency-Key") UUID key, @RequestBody Order order, Principal user) {
+    return checkout.charge(user.getName() + "/" + key, order); // has id = "#key" and durable = true
+}
+
+@ExceptionHandler({OperationRejectedException.class, DurableOperationException.class})
+ProblemDetail refused(RuntimeException refusal) {
+    boolean isReused = refusal instanceof DurableOperationException e && e.reason() == OTHER_ARGUMENTS;
+    return ProblemDetail.forStatus(isReused ? 422 : 409);
+}
+    }
+
+    @Test
+    void aRepeatedRequestGetsTheFirstAnswerUnlessItsBodyOrUserDiffers() throws Exception {
+        try (ConfigurableApplicationContext application = new SpringApplicationBuilder(Application.class)
+                .run("--server.address=127.0.0.1", "--server.port=0", "--coordination.store=local")) {
+            URI orders = URI.create("http://127.0.0.1:" + application.getEnvironment().getProperty("local.server.port") + "/orders");
+            assertThat(post(orders, "a", 1).body()).isEqualTo("{\"order\":1}");
+            assertThat(post(orders, "a", 1).body()).isEqualTo("{\"order\":1}");
+            assertThat(post(orders, "a", 2).statusCode()).isEqualTo(422);
+            assertThat(post(orders, "b", 1).body()).isEqualTo("{\"order\":2}");
+        }
+    }
+
+    private static HttpResponse<String> post(URI orders, String user, long order) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(orders)
+                .headers("Content-Type", "application/json", "User", user, "Idempotency-Key", new UUID(1, 1).toString())
+                .POST(HttpRequest.BodyPublishers.ofString("{\"id\":" + order + ",\"customer\":\"c\"}"))
+                .build();
+        return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+    }
+}
