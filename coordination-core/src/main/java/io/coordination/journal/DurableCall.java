@@ -190,8 +190,10 @@ final class DurableCall implements Journaled {
                 }
                 attempt.learnVerdict();
             } catch (RuntimeException failure) {
-                throw DurableOperationException.unavailable(
-                        "The rollback of " + call.id() + " will run later", failure);
+                throw new DurableOperationException(
+                        DurableOperationException.Reason.JOURNAL_UNAVAILABLE,
+                        "The rollback of " + call.id() + " waits for the journal. It runs as soon as that confirms that the operation has not succeeded.",
+                        failure);
             }
             if (!attempt.ask(state -> state.mayUndo(id))) {
                 return;

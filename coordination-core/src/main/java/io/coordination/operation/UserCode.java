@@ -1,5 +1,6 @@
 package io.coordination.operation;
 
+import io.coordination.CoordinationException;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseFrame;
 import io.coordination.lock.LeaseLostException;
@@ -125,7 +126,11 @@ final class UserCode {
             }
         } catch (Throwable failure) {
             thrown = failure;
-            log.error("The rollback of {} failed, attempt {}", undoes, context.attempt(), failure);
+            if (interceptor != null && failure instanceof CoordinationException postponed) {
+                log.warn("The rollback of {} is left to its journal: {}", undoes, postponed.getMessage());
+            } else {
+                log.error("The rollback of {} failed, attempt {}", undoes, context.attempt(), failure);
+            }
         } finally {
             close(scope);
             putBack.run();

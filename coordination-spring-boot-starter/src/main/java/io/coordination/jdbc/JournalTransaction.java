@@ -66,7 +66,7 @@ this.pipeline = pipeline;
                 commit.run();
                 answer = Commit.CONFIRMED;
             } catch (DataAccessException failure) {
-                answer = SqlErrors.isOfTheStatement(failure) ? Commit.REFUSED : Commit.UNANSWERED;
+                answer = SqlErrors.isAnswer(failure) ? Commit.REFUSED : Commit.UNANSWERED;
                 throw failure;
             } finally {
                 sent.accept(answer);

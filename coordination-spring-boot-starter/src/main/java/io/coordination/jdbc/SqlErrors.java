@@ -43,6 +43,11 @@ final class SqlErrors {
                 || (state.startsWith("42") && !lacksRights(failure));
     }
 
+    /** Whether the database has answered, and so has ended the statement. Otherwise it may still run. */
+    static boolean isAnswer(Exception failure) {
+        return isOfTheStatement(failure) || state(failure).startsWith("25") || state(failure).startsWith("P0");
+    }
+
     /** Whether a table is missing, or the user may not use it. */
     static boolean isTableUnusable(Exception failure) {
         return lacksRights(failure) || state(failure).startsWith("42");
