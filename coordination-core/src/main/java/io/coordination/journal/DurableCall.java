@@ -161,6 +161,8 @@ final class DurableCall implements Journaled {
             attempt().ensureNotAborted();
             attempt().tell(state -> state.ended(intent().id()));
             return result;
+        } catch (Error failure) {
+            return new Result(result.value(), failure);
         } catch (RuntimeException failure) {
             // The rollback gets the value
             return new Result(

@@ -1,5 +1,6 @@
 package io.coordination.journal;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,10 +18,14 @@ final class RunningAttempt {
     /** As many as the executor can undo. */
     private static final int MAXIMUM_STEPS = 10_000;
 
+    /** No check follows a verdict that travels with its commit. So an abort must outlast any pause of an open transaction. */
+    private static final Duration LONGEST_PAUSE = Duration.ofHours(12);
+
     final String id;
 
     private final Journal journal;
     private final Owner owner;
+private final boolean keepsAbortsLong;
     private final String operationId;
     private final Attempt state;
     private final AtomicInteger positions = new AtomicInteger();
@@ -40,6 +45,7 @@ final class RunningAttempt {
     RunningAttempt(JournalContext context, Owner owner, Definitions definitions, String operationId) {
         this.journal = context.journal().get();
         this.owner = owner;
+this.keepsAbortsLong = context.settings().retention().compareTo(LONGEST_PAUSE) >= 0;
         this.operationId = operationId;
         this.id = owner.newAttempt();
         this.state = new Attempt(id);
@@ -141,7 +147,7 @@ final class RunningAttempt {
                 tell(Attempt::mayArriveLater);
             }
         };
-        if (!carrier.endWithCommit(success, sent)) {
+        if (!keepsAbortsLong || !carrier.endWithCommit(success, sent)) {
             insert(carrier, success);
         }
     }
