@@ -77,6 +77,11 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
             return other instanceof Calls calls && calls.arguments.fingerprint().equals(arguments.fingerprint());
         }
 
+        @Override
+        public boolean hasRollback() {
+            return arguments.definition().rollback() != null;
+        }
+
         /** The rollback needs the locks of a dead owner. With the default lease they would outlast its lease in the journal. */
         @Override
         public LockOptions lockOptions(LockOptions given) {

@@ -19,6 +19,9 @@ public interface OperationInterceptor {
         /** {@return whether a call may join one with the same id} If not, it is refused as a duplicate. */
         boolean mayJoin(Factory other);
 
+        /** {@return whether the application has declared a rollback} If not, the one that the operation has is not reported. */
+        boolean hasRollback();
+
         /** {@return the options with which a lock of the operation is acquired} */
         LockOptions lockOptions(LockOptions given);
     }

@@ -61,7 +61,8 @@ final class Undoing {
     }
 
     void end(@Nullable Throwable thrown, long now) {
-        if (turn().operation.rollback() != null) {
+        OperationInterceptor.Factory interceptor = turn().operation.interceptor();
+        if (interceptor == null ? turn().operation.rollback() != null : interceptor.hasRollback()) {
             // The journal of an intercepted operation repeats the rollback, and knows whether it may
             boolean mayRepeat = thrown != null && !isDurable();
             reports = Turn.with(reports, report(ran, isStopped, thrown, mayRepeat ? again() : null, now));
