@@ -104,7 +104,7 @@ final class DurableCall implements Journaled {
                 Objects.requireNonNullElse(call.operation().key(), ""),
                 attempt().locks.of(call.context()),
                 arguments.json(),
-                hasId ? arguments.fingerprint() : "",
+                hasId ? arguments.fingerprint().get() : "",
                 definition.rollback() != null,
                 call.options().rollbackTimeout());
     }

@@ -51,8 +51,7 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
         DurableRollback<List<@Nullable Object>> rollback = definition.rollback();
         CallArguments stored;
         try {
-            stored = new CallArguments(
-                    definition, definition.writeArguments(arguments), definition.fingerprint(arguments));
+            stored = CallArguments.of(definition, arguments, operation.id() != null);
         } catch (DurableOperationException unfit) {
             parts.owner().refused.increment();
             throw unfit;
@@ -74,7 +73,7 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
 
         @Override
         public boolean mayJoin(OperationInterceptor.Factory other) {
-            return other instanceof Calls calls && calls.arguments.fingerprint().equals(arguments.fingerprint());
+            return other instanceof Calls calls && calls.arguments.fingerprint().get().equals(arguments.fingerprint().get());
         }
 
         @Override
