@@ -4,10 +4,10 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** An action that follows the commit of a transaction. */
-record AfterCommit(Runnable action) implements TransactionSynchronization {
+public record AfterCommit(Runnable action) implements TransactionSynchronization {
 
     /** @throws IllegalStateException if this thread has no transaction */
-    static void run(Runnable action) {
+    public static void run(Runnable action) {
         TransactionSynchronizationManager.registerSynchronization(new AfterCommit(action));
     }
 

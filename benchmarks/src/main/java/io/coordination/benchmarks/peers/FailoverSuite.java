@@ -1,5 +1,6 @@
 package io.coordination.benchmarks.peers;
 
+import io.coordination.benchmarks.loopback.ChildProcess;
 import io.coordination.benchmarks.loopback.Loopback;
 import io.coordination.benchmarks.loopback.Patience;
 import io.coordination.benchmarks.loopback.Quiet;
@@ -115,14 +116,14 @@ public final class FailoverSuite {
 
         private final Contestant contestant;
         private final String where;
-        private final List<MemberProcess> all = new ArrayList<>();
+        private final List<ChildProcess> all = new ArrayList<>();
 
         Members(Contestant contestant, String where) throws IOException, InterruptedException {
             this.contestant = contestant;
             this.where = where;
             // Voters that are all new wait for each other.
             List<Thread> starting = new ArrayList<>();
-            MemberProcess[] started = new MemberProcess[MEMBERS];
+            ChildProcess[] started = new ChildProcess[MEMBERS];
             for (int i = 0; i < MEMBERS; i++) {
                 int number = i;
                 Thread thread = new Thread(() -> started[number] = start(number, true));
@@ -135,9 +136,11 @@ public final class FailoverSuite {
             all.addAll(List.of(started));
         }
 
-        private MemberProcess start(int number, boolean fresh) {
+        private ChildProcess start(int number, boolean fresh) {
             try {
-                return new MemberProcess(
+                return new ChildProcess(
+                        List.of(),
+                        LeadingMember.class,
                         List.of(contestant.name(), Integer.toString(number), Boolean.toString(fresh), where));
             } catch (IOException | InterruptedException e) {
                 throw new IllegalStateException("A member does not start.", e);
@@ -152,13 +155,13 @@ public final class FailoverSuite {
                 Patience.until(() -> leader().said("LEADS") > last, "somebody leads");
                 // Long enough for all to know it, and at another moment of its lease each time.
                 Thread.sleep(1_500 + 170L * round);
-                MemberProcess leads = leader();
+                ChildProcess leads = leader();
                 int number = all.indexOf(leads);
                 long began = System.nanoTime();
                 if (kills) {
                     leads.kill();
                 } else {
-                    leads.stepDown();
+                    leads.sendLine();
                 }
                 all.remove(leads);
                 Patience.until(() -> leader().said("LEADS") > began, "another one leads");
@@ -171,7 +174,7 @@ public final class FailoverSuite {
             return millis;
         }
 
-        private MemberProcess leader() {
+        private ChildProcess leader() {
             return all.stream()
                     .max(Comparator.comparingLong(member -> member.said("LEADS")))
                     .orElseThrow();
@@ -179,7 +182,7 @@ public final class FailoverSuite {
 
         @Override
         public void close() {
-            all.forEach(MemberProcess::close);
+            all.forEach(ChildProcess::close);
         }
     }
 }

@@ -11,21 +11,21 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** Threads that each repeat a call without a pause. */
-final class Load {
+public final class Load {
 
-    interface Call {
+    public interface Call {
         void run() throws Exception;
     }
 
     private final List<Call> calls;
 
     /** @param callOfThread gets the number of a thread, from 0 */
-    Load(int threads, IntFunction<Call> callOfThread) {
+    public Load(int threads, IntFunction<Call> callOfThread) {
         this.calls = IntStream.range(0, threads).mapToObj(callOfThread).toList();
     }
 
     /** Each thread makes at least one call. The trial lasts until the last call has returned. */
-    Trial run(Duration length) throws InterruptedException {
+    public Trial run(Duration length) throws InterruptedException {
         Run run = new Run(calls.size(), length);
         List<Latencies> latencies = new ArrayList<>();
         for (Call call : calls) {

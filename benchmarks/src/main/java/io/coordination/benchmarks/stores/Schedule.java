@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** How often and how long loads run. */
-record Schedule(int rounds, Duration iteration) {
+public record Schedule(int rounds, Duration iteration) {
 
     void warmUp(Load load, int iterations) throws InterruptedException {
         Trial unused = load.run(iteration.multipliedBy(iterations));

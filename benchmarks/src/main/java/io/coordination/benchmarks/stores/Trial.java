@@ -3,7 +3,7 @@ package io.coordination.benchmarks.stores;
 import io.coordination.benchmarks.report.Spread;
 
 /** The result of one run of a load. The percentiles include failed calls. */
-record Trial(long succeeded, long failed, double seconds, double medianMillis, double p99Millis) {
+public record Trial(long succeeded, long failed, double seconds, double medianMillis, double p99Millis) {
 
     double perSecond() {
         return succeeded / seconds;

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 
 /** The trials of one load, one for each round. */
-final class Trials {
+public final class Trials {
 
     private final List<Trial> rounds = new ArrayList<>();
 
@@ -22,24 +22,30 @@ final class Trials {
     }
 
     /** The rate of one load divided by the rate of another, round by round. */
-    static <K> Spread ratio(Map<K, Trials> results, K load, K baseline) {
+    public static <K> Spread ratio(Map<K, Trials> results, K load, K baseline) {
         return Spread.ofPairs(
                 Objects.requireNonNull(results.get(load)).values(Trial::perSecond),
                 Objects.requireNonNull(results.get(baseline)).values(Trial::perSecond),
                 (rate, baselineRate) -> rate / baselineRate);
     }
 
-    void add(Trial trial) {
+    public void add(Trial trial) {
         rounds.add(trial);
     }
 
-    private List<String> row(String label) {
+    /** The first cells of a row: the label, the rate, the median and the 99th percentile. */
+    public List<String> labelRateAndLatencies(String label) {
         return List.of(
                 label,
                 Spread.of(values(Trial::perSecond)).inWords(),
                 Spread.number(Spread.of(values(Trial::medianMillis)).median()),
-                Spread.number(Spread.of(values(Trial::p99Millis)).median()),
-                Long.toString(rounds.stream().mapToLong(Trial::failed).sum()));
+                Spread.number(Spread.of(values(Trial::p99Millis)).median()));
+    }
+
+    private List<String> row(String label) {
+        List<String> row = new ArrayList<>(labelRateAndLatencies(label));
+        row.add(Long.toString(rounds.stream().mapToLong(Trial::failed).sum()));
+        return row;
     }
 
     private List<Double> values(ToDoubleFunction<Trial> value) {

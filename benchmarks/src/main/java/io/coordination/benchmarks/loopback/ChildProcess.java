@@ -1,6 +1,5 @@
-package io.coordination.benchmarks.peers;
+package io.coordination.benchmarks.loopback;
 
-import io.coordination.benchmarks.loopback.Patience;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
@@ -12,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A {@link LeadingMember} in a process of its own, as whoever started it sees it. */
-final class MemberProcess implements Closeable {
+/** Another JVM that can be killed. Each line that it prints must be a word and a reading of {@link System#nanoTime}. */
+public final class ChildProcess implements Closeable {
 
     private static final List<String> JVM =
             List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m", "-XX:+UseSerialGC");
@@ -23,9 +22,16 @@ final class MemberProcess implements Closeable {
     /** When it said something last, by what it said. */
     private final Map<String, Long> said = new ConcurrentHashMap<>();
 
-    MemberProcess(List<String> arguments) throws IOException, InterruptedException {
+    /**
+     * Returns when the process has printed {@code READY}.
+     *
+     * @param options of the JVM
+     */
+    public ChildProcess(List<String> options, Class<?> main, List<String> arguments)
+            throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(JVM);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), LeadingMember.class.getName()));
+        command.addAll(options);
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
         command.addAll(arguments);
         process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
@@ -33,7 +39,7 @@ final class MemberProcess implements Closeable {
         Thread reader = new Thread(this::listen, "reader");
         reader.setDaemon(true);
         reader.start();
-        Patience.until(() -> said.containsKey("READY"), "a member is ready");
+        Patience.until(() -> said.containsKey("READY"), main.getSimpleName() + " is ready");
     }
 
     private void listen() {
@@ -48,17 +54,17 @@ final class MemberProcess implements Closeable {
     }
 
     /** By the monotonic clock of the machine; the least there is if it has not. */
-    long said(String what) {
+    public long said(String what) {
         return said.getOrDefault(what, Long.MIN_VALUE);
     }
 
-    void stepDown() throws IOException {
+    public void sendLine() throws IOException {
         process.getOutputStream().write('\n');
         process.getOutputStream().flush();
     }
 
     /** At once, as by {@code kill -9}. */
-    void kill() throws InterruptedException {
+    public void kill() throws InterruptedException {
         process.destroyForcibly().waitFor();
     }
 

@@ -1,0 +1,71 @@
+package io.coordination.benchmarks.listeners;
+
+import com.github.kagkarlsson.scheduler.Scheduler;
+import com.github.kagkarlsson.scheduler.task.Task;
+import com.github.kagkarlsson.scheduler.task.TaskInstance;
+import com.github.kagkarlsson.scheduler.task.helper.Tasks;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** A running db-scheduler with one kind of task, and the settings that its manual gives for high throughput. */
+public final class DbScheduler<T> {
+
+    private static final String SCHEMA = """
+            create table scheduled_tasks (
+                task_name text not null, task_instance text not null, task_data bytea,
+                execution_time timestamptz not null, picked boolean not null, picked_by text,
+                last_success timestamptz, last_failure timestamptz, consecutive_failures int,
+                last_heartbeat timestamptz, version bigint not null,
+                primary key (task_name, task_instance));
+            create index on scheduled_tasks (execution_time);
+            create index on scheduled_tasks (last_heartbeat)
+            """;
+
+    private final JdbcTemplate jdbc;
+    private final Task<T> task;
+    private final Scheduler scheduler;
+
+    /**
+     * @param dataSource must give the connection of the current transaction, if there is one
+     * @param handler runs in the transaction that deletes the row of its task
+     */
+    public DbScheduler(
+            DataSource dataSource, TransactionTemplate transaction, int threads, Class<T> type, Consumer<T> handler) {
+        jdbc = new JdbcTemplate(dataSource);
+        jdbc.execute(SCHEMA);
+        // A one-time task would delete its row in a second transaction, with a second flush
+        task = Tasks.custom("order", type)
+                .execute((instance, context) -> (complete, execution) -> transaction.executeWithoutResult(status -> {
+                    handler.accept(instance.getData());
+                    execution.remove();
+                }));
+        scheduler = Scheduler.create(dataSource, task)
+                .threads(threads)
+                .pollUsingLockAndFetch(1.0, 4.0)
+                .build();
+        scheduler.start();
+    }
+
+    /** Stores a task that is due now. Call {@link #wake} after its commit. */
+    public void schedule(long id, T data) {
+        // Unlike scheduleIfNotExists, a batch does not read before it inserts
+        List<TaskInstance<?>> batch = List.of(task.instance(Long.toString(id), data));
+        scheduler.scheduleBatch(batch, Instant.now());
+    }
+
+    public void wake() {
+        scheduler.triggerCheckForDueExecutions();
+    }
+
+    public boolean hasRows() {
+        return !jdbc.queryForList("select 1 from scheduled_tasks limit 1").isEmpty();
+    }
+
+    public void stop() {
+        scheduler.stop();
+    }
+}
