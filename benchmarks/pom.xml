@@ -24,6 +24,7 @@
     <properties>
         <curator.version>5.9.0</curator.version>
         <db-scheduler.version>16.7.1</db-scheduler.version>
+        <dbos.version>1.1.0-m6</dbos.version>
         <failsafe.version>3.3.2</failsafe.version>
         <hazelcast.version>5.7.0</hazelcast.version>
         <jgroups.version>5.5.7.Final</jgroups.version>
@@ -149,6 +150,19 @@
             <groupId>com.github.kagkarlsson</groupId>
             <artifactId>db-scheduler</artifactId>
             <version>${db-scheduler.version}</version>
+        </dependency>
+        <!-- Peer of durable operations, as is db-scheduler -->
+        <dependency>
+            <groupId>dev.dbos</groupId>
+            <artifactId>transact</artifactId>
+            <version>${dbos.version}</version>
+            <exclusions>
+                <!-- Only its Kotlin API needs it. Spring would detect it, and do more work in all benchmarks. -->
+                <exclusion>
+                    <groupId>org.jetbrains.kotlin</groupId>
+                    <artifactId>kotlin-stdlib</artifactId>
+                </exclusion>
+            </exclusions>
         </dependency>
         <!-- Peer of the vector clock -->
         <dependency>

@@ -11,6 +11,7 @@ import io.coordination.benchmarks.page.PageSuite;
 import io.coordination.benchmarks.peers.CopiesSuite;
 import io.coordination.benchmarks.peers.FailoverSuite;
 import io.coordination.benchmarks.peers.PeersSuite;
+import io.coordination.benchmarks.recovery.RecoverySuite;
 import io.coordination.benchmarks.report.Comparison;
 import io.coordination.benchmarks.report.Page;
 import io.coordination.benchmarks.report.Suite;
@@ -29,7 +30,8 @@ import java.util.Objects;
 /**
  * Runs the benchmarks that are named, or all, and writes a page of results for each. System properties: {@code rounds}, how
  * often each subject is measured (3); {@code millis}, the length of one iteration (1000); {@code results}, the folder of the
- * pages. {@link Selection}, {@link MessagesSuite} and {@link ListenersSuite} name the environment variables.
+ * pages. {@link Selection}, {@link MessagesSuite}, {@link ListenersSuite} and {@link RecoverySuite} name the environment
+ * variables.
  */
 public final class Benchmarks {
 
@@ -48,7 +50,9 @@ public final class Benchmarks {
             System.exit(2);
         }
         // An incomplete page must not replace the published one
-        boolean isComplete = selection.isComplete() && MessagesSuite.isComplete(System.getenv());
+        boolean isComplete = selection.isComplete()
+                && MessagesSuite.isComplete(System.getenv())
+                && RecoverySuite.isComplete(System.getenv());
         String folder = isComplete ? "benchmarks/results" : "benchmarks/target/results";
         Path results = Path.of(System.getProperty("results", folder));
         for (String name : wanted) {
@@ -74,6 +78,7 @@ public final class Benchmarks {
         all.put("permits", () -> new PermitsSuite(rounds, iteration).run());
         all.put("messages", () -> new MessagesSuite(rounds, iteration, System.getenv()).run());
         all.put("listeners", () -> new ListenersSuite(rounds, iteration, System.getenv()).run());
+        all.put("recovery", () -> new RecoverySuite(rounds, iteration, System.getenv()).run());
         all.put("copies", () -> new CopiesSuite().run());
         all.put("browsers", () -> new BrowsersSuite(rounds).run());
         all.put("page", PageSuite::run);

@@ -1,0 +1,13 @@
+package io.coordination.benchmarks.recovery;
+
+/** The statements of a sale. */
+public enum Body {
+    INSERT("one insert"),
+    READ_UPDATE_INSERT("a read, an update and an insert");
+
+    final String label;
+
+    Body(String label) {
+        this.label = label;
+    }
+}

@@ -1,0 +1,24 @@
+package io.coordination.benchmarks.recovery;
+
+/** The rows of a table of rates. */
+enum Contender {
+    PLAIN("`@Transactional` alone"),
+    DURABLE("**`durable`**"),
+    DURABLE_ID("**`durable`** with an `id`"),
+    DBOS("DBOS Transact"),
+    DB_SCHEDULER("db-scheduler");
+
+    final String label;
+
+    Contender(String label) {
+        this.label = label;
+    }
+
+    boolean isOurs() {
+        return this == DURABLE || this == DURABLE_ID;
+    }
+
+    boolean isPeer() {
+        return this == DBOS || this == DB_SCHEDULER;
+    }
+}

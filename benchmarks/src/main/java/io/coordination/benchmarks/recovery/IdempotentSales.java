@@ -1,0 +1,20 @@
+package io.coordination.benchmarks.recovery;
+
+/** The durable operation with an id. */
+record IdempotentSales(Sales sales) implements Seller {
+
+    @Override
+    public Receipt sell(Order order) {
+        return sales.sellOnce(order);
+    }
+
+    /** Repeats a call. If its body ran again, the ledger would show a second sale. */
+    @Override
+    public void verify(long count, Order last) {
+        Receipt stored = sell(last);
+        if (stored.orderId() != last.id()) {
+            throw new IllegalStateException(
+                    "A repeated call must return the receipt of " + last + ", but returned " + stored + ".");
+        }
+    }
+}

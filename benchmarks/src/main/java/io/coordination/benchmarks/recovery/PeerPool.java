@@ -1,0 +1,29 @@
+package io.coordination.benchmarks.recovery;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import org.springframework.beans.factory.DisposableBean;
+
+/** A second pool for the peers' own statements, because the starter too has connections beside the application's pool. */
+final class PeerPool implements DisposableBean {
+
+    private final HikariDataSource pool;
+
+    PeerPool(HikariDataSource application) {
+        HikariConfig config = new HikariConfig();
+        config.setJdbcUrl(application.getJdbcUrl());
+        config.setUsername(application.getUsername());
+        // DBOS keeps one connection for notifications
+        config.setMaximumPoolSize(application.getMaximumPoolSize() + 1);
+        pool = new HikariDataSource(config);
+    }
+
+    HikariDataSource dataSource() {
+        return pool;
+    }
+
+    @Override
+    public void destroy() {
+        pool.close();
+    }
+}

@@ -1,0 +1,114 @@
+package io.coordination.benchmarks.recovery;
+
+import com.github.kagkarlsson.scheduler.Scheduler;
+import dev.dbos.transact.DBOS;
+import io.coordination.benchmarks.loopback.Quiet;
+import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.Machine;
+import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.Selected;
+import io.coordination.benchmarks.stores.Schedule;
+import io.coordination.benchmarks.stores.Servers;
+import io.coordination.benchmarks.stores.Store;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Measures durable operations beside DBOS Transact, db-scheduler and the transaction alone, and their recovery after a kill.
+ * The environment variables {@code RECOVERY} and {@code CONTENDERS} list the parts and the contenders; the default is all.
+ */
+public final class RecoverySuite {
+
+    /** The default of Spring Boot. */
+    private static final int SMALL_POOL = 10;
+
+    private static final int THREADS = Shop.MAXIMUM_THREADS;
+    private static final List<Body> BODIES = List.of(Body.values());
+
+    private final Schedule schedule;
+    private final Set<Part> parts;
+    private final Set<Contender> contenders;
+    private final Page page = new Page("Durable operations, and their recovery");
+    private final Goals goals = new Goals();
+
+    public RecoverySuite(int rounds, Duration iteration, Map<String, String> environment) {
+        this.schedule = new Schedule(rounds, iteration);
+        this.parts = parts(environment);
+        this.contenders = contenders(environment);
+    }
+
+    /** Whether all parts and contenders are selected. */
+    public static boolean isComplete(Map<String, String> environment) {
+        return parts(environment).size() == Part.values().length
+                && contenders(environment).size() == Contender.values().length;
+    }
+
+    private static Set<Part> parts(Map<String, String> environment) {
+        return Selected.of(environment, "RECOVERY", Part.class);
+    }
+
+    private static Set<Contender> contenders(Map<String, String> environment) {
+        Set<Contender> contenders = Selected.of(environment, "CONTENDERS", Contender.class);
+        // Each table has ratios to it
+        contenders.add(Contender.PLAIN);
+        return contenders;
+    }
+
+    public Page run() throws Exception {
+        Quiet.please();
+        describe();
+        try (Servers servers = new Servers()) {
+            measureRates(new Throughput(servers, schedule, page, goals));
+            Crashes crashes = new Crashes(servers, page);
+            if (parts.contains(Part.TAKEOVER)) {
+                crashes.measureTakeover(schedule.rounds(), goals);
+            }
+            if (parts.contains(Part.BACKLOG)) {
+                crashes.measureBacklogs();
+            }
+        }
+        goals.addTo(page);
+        return page;
+    }
+
+    private void measureRates(Throughput throughput) throws Exception {
+        List<Integer> threadCounts = new ArrayList<>();
+        if (parts.contains(Part.SINGLE)) {
+            threadCounts.add(1);
+        }
+        if (parts.contains(Part.SMALL_POOL)) {
+            threadCounts.add(THREADS);
+        }
+        if (!threadCounts.isEmpty()) {
+            throughput.measure(Store.POSTGRESQL, SMALL_POOL, threadCounts, BODIES, contenders);
+        }
+        if (parts.contains(Part.LARGE_POOL)) {
+            throughput.measure(Store.POSTGRESQL, THREADS, List.of(THREADS), BODIES, contenders);
+        }
+        if (parts.contains(Part.MARIADB)) {
+            throughput.measure(
+                    Store.MARIADB, SMALL_POOL, List.of(1, THREADS), List.of(Body.READ_UPDATE_INSERT), contenders);
+        }
+    }
+
+    private void describe() {
+        page.list(
+                List.of(
+                        "The servers are those of [stores](stores.md): each answer takes " + Servers.DELAY.toMillis()
+                                + " ms, and the databases flush each commit.",
+                        "The rows of a table take turns in one Spring Boot application, with the same pool and tables. Each thread sells to its own account, and waits for each result. The run fails unless each call has made exactly one sale, and none was refunded.",
+                        "**`durable`** is `@AtomicOperation(durable = true, rollback = ...)` on the `@Transactional` method. It has `store: jdbc`, `coordination.operations.concurrency: "
+                                + Shop.CONCURRENCY
+                                + "`, and otherwise the default settings. With an `id` it also keeps each result, as DBOS does.",
+                        "The starter opens its usual connections beside the pool. So the peers get a second pool of the same size for their own statements.",
+                        "DBOS Transact " + Machine.version(DBOS.class)
+                                + " runs a workflow without a queue. Its one step calls the `@Transactional` method. That is cheaper than its transactional step, but a crash can repeat the sale.",
+                        "db-scheduler " + Machine.version(Scheduler.class) + " has " + THREADS
+                                + " threads and `pollUsingLockAndFetch(1.0, 4.0)`. The caller schedules a task for now, calls `triggerCheckForDueExecutions`, and waits for a future in memory. The task deletes its row in the transaction of the sale.",
+                        "After a crash, the peers run the work again, whereas the starter undoes it.",
+                        "Commits are the server's count of transactions that wrote something. Operations can share a commit. The starter closes finished operations in the background, so the last of those writes follow the timed part of a trial."));
+    }
+}

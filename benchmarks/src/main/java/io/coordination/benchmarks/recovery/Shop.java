@@ -1,0 +1,110 @@
+package io.coordination.benchmarks.recovery;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.coordination.benchmarks.loopback.Patience;
+import io.coordination.benchmarks.stores.Instance;
+import io.coordination.benchmarks.stores.Load;
+import io.coordination.benchmarks.stores.Servers;
+import io.coordination.benchmarks.stores.Store;
+import io.coordination.benchmarks.stores.Trial;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** One application in which the contenders take turns, so that all use the same pool and tables. For one thread. */
+final class Shop implements AutoCloseable {
+
+    static final int MAXIMUM_THREADS = 100;
+
+    /** One slot is reserved for critical operations. */
+    static final int CONCURRENCY = MAXIMUM_THREADS + 1;
+
+    /** The starter closes finished operations in the background. That must be counted, and must not slow the next trial. */
+    private static final long CLEANUP_MILLIS = 150;
+
+    record Result(Trial trial, double commitsPerSale) {}
+
+    private final Instance instance;
+    private final Ledger ledger;
+    private final Commits commits;
+    private final AtomicLong lastId = new AtomicLong();
+    private final Map<Contender, Long> sales = new EnumMap<>(Contender.class);
+    private long charges;
+
+    Shop(Servers servers, Store store, int poolSize, Set<Contender> contenders) throws Exception {
+        List<String> properties = new ArrayList<>(servers.properties(store, Servers.DELAY, "shop_" + poolSize));
+        properties.add("spring.application.name=shop");
+        properties.add("spring.datasource.hikari.maximum-pool-size=" + poolSize);
+        properties.add("coordination.operations.concurrency=" + CONCURRENCY);
+        List<Class<?>> beans = new ArrayList<>(List.of(Ledger.class, Sales.class));
+        boolean hasPeers = contenders.stream().anyMatch(Contender::isPeer);
+        if (hasPeers) {
+            beans.addAll(List.of(PeerPool.class, DbosSales.class, ScheduledSales.class));
+        }
+        instance = new Instance(properties, beans.toArray(Class<?>[]::new));
+        ledger = instance.bean(Ledger.class);
+        ledger.create(MAXIMUM_THREADS);
+        commits = new Commits(store, instance.bean(JdbcTemplate.class));
+        awaitFull(instance.bean(HikariDataSource.class));
+        if (hasPeers) {
+            awaitFull(instance.bean(PeerPool.class).dataSource());
+        }
+    }
+
+    private static void awaitFull(HikariDataSource pool) throws InterruptedException {
+        Patience.until(
+                () -> pool.getHikariPoolMXBean().getTotalConnections() == pool.getMaximumPoolSize(),
+                "the pool has opened its connections");
+    }
+
+    /** Each thread sells to its own account without a pause. Fails unless the contender has done all of its work. */
+    Result run(Contender contender, Body body, int threads, Duration length) throws Exception {
+        Seller seller = seller(contender);
+        long afterId = lastId.get();
+        Order[] lastOrders = new Order[threads];
+        Load load = new Load(threads, account -> () -> {
+            lastOrders[account] = new Order(lastId.incrementAndGet(), account, body);
+            Receipt unused = seller.sell(lastOrders[account]);
+        });
+        long commitsBefore = commits.count();
+        Trial trial = load.run(length);
+        if (contender.isOurs()) {
+            Thread.sleep(CLEANUP_MILLIS);
+        }
+        double commitsPerSale = (double) (commits.count() - commitsBefore) / trial.succeeded();
+
+        Ledger.verify("failed calls of " + contender.label, 0, trial.failed());
+        seller.verify(sales.merge(contender, trial.succeeded(), Long::sum), lastOrders[0]);
+        charges += body == Body.READ_UPDATE_INSERT ? trial.succeeded() : 0;
+        ledger.verifySales(afterId, trial.succeeded());
+        ledger.verifyCharges(charges);
+        ledger.verifyRefunds(0);
+        // A single caller shares no commit with another one
+        if (threads == 1 && contender != Contender.PLAIN && commitsPerSale < 2) {
+            throw new IllegalStateException(contender.label + " must commit a record before each sale, but made "
+                    + commitsPerSale + " commits for each.");
+        }
+        return new Result(trial, commitsPerSale);
+    }
+
+    private Seller seller(Contender contender) {
+        Sales bean = instance.bean(Sales.class);
+        return switch (contender) {
+            case PLAIN -> bean::sell;
+            case DURABLE -> bean::sellDurably;
+            case DURABLE_ID -> new IdempotentSales(bean);
+            case DBOS -> instance.bean(DbosSales.class);
+            case DB_SCHEDULER -> instance.bean(ScheduledSales.class);
+        };
+    }
+
+    @Override
+    public void close() {
+        instance.close();
+    }
+}

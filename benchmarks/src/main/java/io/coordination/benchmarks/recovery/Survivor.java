@@ -1,0 +1,75 @@
+package io.coordination.benchmarks.recovery;
+
+import io.coordination.benchmarks.loopback.ChildProcess;
+import io.coordination.benchmarks.stores.Instance;
+import io.coordination.benchmarks.stores.Servers;
+import io.coordination.benchmarks.stores.Store;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** An instance in this JVM that undoes the operations of one {@link Victim} after another. For one thread. */
+final class Survivor implements AutoCloseable {
+
+    private static final String CONCURRENCY = "coordination.operations.concurrency=";
+
+    /** The seconds count from the kill. */
+    record Recovery(double secondsToFirstBegin, double secondsToLastCommit, int repeatedRollbacks) {}
+
+    private final List<String> properties;
+    private final Instance instance;
+    private final Ledger ledger;
+    private @Nullable ChildProcess victim;
+    private long refunded;
+    private int open;
+    private long killed;
+
+    Survivor(Servers servers, String database, int concurrency) throws IOException {
+        properties = new ArrayList<>(servers.properties(Store.POSTGRESQL, Servers.DELAY, database));
+        properties.add("spring.application.name=" + database);
+        List<String> own = new ArrayList<>(properties);
+        own.add(CONCURRENCY + concurrency);
+        instance = Victim.start(own);
+        ledger = instance.bean(Ledger.class);
+        ledger.create(1);
+    }
+
+    /** Returns when a new victim has so many operations open. */
+    void startVictim(Victim.Method method, int operations) throws IOException, InterruptedException {
+        List<String> arguments =
+                new ArrayList<>(List.of(method.name(), Long.toString(refunded), Integer.toString(operations)));
+        arguments.addAll(properties);
+        // One slot is reserved for critical operations
+        arguments.add(CONCURRENCY + (operations + 1));
+        arguments.add("coordination.node-id=victim-" + refunded);
+        // The speed of a victim is not measured, and the option shortens its start
+        victim = new ChildProcess(List.of("-XX:TieredStopAtLevel=1"), Victim.class, arguments);
+        open = operations;
+        ledger.verifySales(refunded, open);
+    }
+
+    void killVictim() throws InterruptedException {
+        // The operations of a living process must not be undone
+        ledger.verifyRefunds(refunded);
+        killed = System.nanoTime();
+        Objects.requireNonNull(victim).kill();
+    }
+
+    Recovery awaitRecovery() throws InterruptedException {
+        Rollbacks.Times times = instance.bean(Rollbacks.class).await(open);
+        refunded += open;
+        ledger.verifyRefunds(refunded);
+        return new Recovery(
+                (times.firstBegin() - killed) / 1e9, (times.lastCommit() - killed) / 1e9, times.calls() - open);
+    }
+
+    @Override
+    public void close() {
+        if (victim != null) {
+            victim.close();
+        }
+        instance.close();
+    }
+}

@@ -1,0 +1,103 @@
+package io.coordination.benchmarks.recovery;
+
+import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.Spread;
+import io.coordination.benchmarks.stores.Schedule;
+import io.coordination.benchmarks.stores.Servers;
+import io.coordination.benchmarks.stores.Store;
+import io.coordination.benchmarks.stores.Trials;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** The rates of the contenders on one database. */
+final class Throughput {
+
+    /** Iterations for each contender in the first application, while the JIT compiler works. Later ones get one. */
+    private static final int FIRST_WARM_UP = 4;
+
+    private static final List<String> COLUMNS = List.of(
+            "",
+            "operations per second",
+            "median, ms",
+            "99th percentile, ms",
+            "ratio to `@Transactional`",
+            "commits per operation");
+
+    private final Servers servers;
+    private final Schedule schedule;
+    private final Page page;
+    private final Goals goals;
+    private int warmUp = FIRST_WARM_UP;
+
+    Throughput(Servers servers, Schedule schedule, Page page, Goals goals) {
+        this.servers = servers;
+        this.schedule = schedule;
+        this.page = page;
+        this.goals = goals;
+    }
+
+    /** Adds a table for each number of threads and each body. */
+    void measure(Store store, int poolSize, List<Integer> threadCounts, List<Body> bodies, Set<Contender> selected)
+            throws Exception {
+        Set<Contender> contenders = EnumSet.copyOf(selected);
+        // DBOS runs on PostgreSQL only
+        contenders.removeIf(contender -> contender.isPeer() && store != Store.POSTGRESQL);
+        try (Shop shop = new Shop(servers, store, poolSize, contenders)) {
+            Duration length = schedule.iteration().multipliedBy(warmUp);
+            warmUp = 1;
+            for (Contender contender : contenders) {
+                Shop.Result unused = shop.run(contender, Body.READ_UPDATE_INSERT, Shop.MAXIMUM_THREADS, length);
+            }
+            for (int threads : threadCounts) {
+                for (Body body : bodies) {
+                    String callers = threads == 1 ? "1 thread" : threads + " threads, pool of " + poolSize;
+                    addTable(store.label() + ", " + callers + ", " + body.label, shop, contenders, body, threads);
+                }
+            }
+        }
+    }
+
+    private void addTable(String title, Shop shop, Set<Contender> contenders, Body body, int threads) throws Exception {
+        Duration length = threads == 1
+                ? schedule.iteration()
+                : schedule.iteration().multipliedBy(3).dividedBy(2);
+        Map<Contender, Trials> trials = new EnumMap<>(Contender.class);
+        Map<Contender, List<Double>> commits = new EnumMap<>(Contender.class);
+        for (int round = 1; round <= schedule.rounds(); round++) {
+            for (Contender contender : contenders) {
+                Shop.Result result = shop.run(contender, body, threads, length);
+                System.out.println(title + ", round " + round + ", " + contender.label + ": " + result.trial());
+                trials.computeIfAbsent(contender, key -> new Trials()).add(result.trial());
+                commits.computeIfAbsent(contender, key -> new ArrayList<>()).add(result.commitsPerSale());
+            }
+        }
+        List<List<String>> rows = new ArrayList<>();
+        trials.forEach((contender, rounds) -> {
+            List<String> row = new ArrayList<>(rounds.labelRateAndLatencies(contender.label));
+            row.add(Trials.ratio(trials, contender, Contender.PLAIN).inWords());
+            row.add(Spread.number(
+                    Spread.of(Objects.requireNonNull(commits.get(contender))).median()));
+            rows.add(row);
+        });
+        page.table(title, COLUMNS, rows);
+        contenders.stream().filter(Contender::isOurs).forEach(ours -> addGoals(title, ours, trials, threads));
+    }
+
+    private void addGoals(String title, Contender ours, Map<Contender, Trials> trials, int threads) {
+        String prefix = title + ", " + ours.label.replace("**", "") + ": ratio to ";
+        for (Contender other : trials.keySet()) {
+            if (other.isPeer()) {
+                goals.atLeast(prefix + other.label, 1, Trials.ratio(trials, ours, other));
+            } else if (other == Contender.PLAIN && threads > 1) {
+                goals.atLeast(prefix + other.label, 0.7, Trials.ratio(trials, ours, other));
+            }
+        }
+    }
+}
