@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.awaitility.Awaitility;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -26,7 +27,7 @@ final class Applications implements AutoCloseable {
     private final Path logs;
     private final Journal database;
     private final List<String> settings;
-    private final Map<String, Process> processes = new HashMap<>();
+    private final Map<String, Process> processes = new ConcurrentHashMap<>();
 
     /** Starts the database, with the tables of the starter and a table of events. */
     Applications(String name) throws IOException {
@@ -48,15 +49,22 @@ final class Applications implements AutoCloseable {
 
     void start(Class<?> application, String... nodes) throws IOException {
         for (String node : nodes) {
-            List<String> arguments = new ArrayList<>(List.of(
-                    "--coordination.node-id=" + node,
-                    "--coordination.store=jdbc",
-                    "--coordination.locks.lease=" + Cluster.LEASE,
-                    "--spring.datasource.hikari.maximum-pool-size=5",
-                    "--spring.datasource.url=" + database.url()));
-            arguments.addAll(settings);
-            processes.put(node, Jvm.start(application, arguments, logs.resolve(node + ".log")));
+            start(application, node, Map.of());
         }
+    }
+
+    /** @param ownProperties are added to the default properties, or replace them */
+    void start(Class<?> application, String node, Map<String, Object> ownProperties) throws IOException {
+        Map<String, Object> properties = new HashMap<>();
+        properties.put("coordination.node-id", node);
+        properties.put("coordination.store", "jdbc");
+        properties.put("coordination.locks.lease", Cluster.LEASE);
+        properties.put("spring.datasource.hikari.maximum-pool-size", 5);
+        properties.put("spring.datasource.url", database.url());
+        properties.putAll(ownProperties);
+        List<String> arguments = new ArrayList<>(settings);
+        properties.forEach((name, value) -> arguments.add("--" + name + "=" + value));
+        processes.put(node, Jvm.start(application, arguments, logs.resolve(node + ".log")));
     }
 
     void kill(String node) throws InterruptedException {
@@ -66,7 +74,11 @@ final class Applications implements AutoCloseable {
     /** Sends SIGTERM, and waits until the process has ended. Process.destroy would also close the input, which halts it. */
     void stop(String node) throws IOException, InterruptedException {
         signal(node, "TERM");
-        await(node + " has ended", () -> !processes.get(node).isAlive());
+        await(node + " has ended", () -> !isAlive(node));
+    }
+
+    boolean isAlive(String node) {
+        return processes.get(node).isAlive();
     }
 
     void killAll() {

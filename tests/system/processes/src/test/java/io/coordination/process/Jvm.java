@@ -26,8 +26,10 @@ final class Jvm {
 
     /** Starts it with the class path of the tests. */
     static Process start(Class<?> main, List<String> arguments, Path log) throws IOException {
-        return of(main, System.getProperty("java.class.path"), arguments)
-                .redirectErrorStream(true)
+        ProcessBuilder builder = of(main, System.getProperty("java.class.path"), arguments);
+        // Unverified bytecode saves a quarter of the start
+        builder.command().addAll(1, List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
+        return builder.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .start();
     }

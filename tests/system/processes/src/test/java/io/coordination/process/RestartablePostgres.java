@@ -9,14 +9,13 @@ import java.nio.file.Path;
 /** A PostgreSQL that keeps its port and its data when it restarts. It ends no idle transaction, as by default. */
 final class RestartablePostgres {
 
+    private final int port = new Ports(ProcessHandle.current().pid()).next();
     private final EmbeddedPostgres.Builder settings;
     private EmbeddedPostgres server;
 
     RestartablePostgres(Path data) {
-        settings = EmbeddedPostgres.builder()
-                .setPort(new Ports(ProcessHandle.current().pid()).next())
-                .setDataDirectory(data)
-                .setCleanDataDirectory(false);
+        settings =
+                EmbeddedPostgres.builder().setPort(port).setDataDirectory(data).setCleanDataDirectory(false);
     }
 
     Journal start(Path log) {
@@ -28,6 +27,10 @@ final class RestartablePostgres {
             throw new UncheckedIOException(e);
         }
         return new Journal(server.getJdbcUrl("postgres", "postgres"), () -> server.close());
+    }
+
+    int port() {
+        return port;
     }
 
     /** Breaks all connections, and rolls their transactions back. */

@@ -1,0 +1,104 @@
+package io.coordination.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.process.TicketInstance.Purchase;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.Random;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Clients that buy tickets. After a failure, and sometimes after a success, a client repeats its order on the next instance. */
+final class Buyers implements AutoCloseable {
+
+    /** Of each instance, for each kind of purchase. Together they need more connections than its pool has. */
+    private static final int CLIENTS = 10;
+
+    private static final int HOT_SEATS = 4;
+    private static final int TRIES = 4;
+    private static final int ONE_REPEATED_SUCCESS_IN = 10;
+    private static final int LONGEST_PAUSE_MILLIS = 600;
+    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+
+    /** An answer that says that a purchase has succeeded. */
+    record Confirmation(String order, String payment) {}
+
+    private final List<Integer> ports;
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final AtomicInteger orders = new AtomicInteger();
+    private final Queue<Confirmation> confirmations = new ConcurrentLinkedQueue<>();
+
+    Buyers(List<Integer> ports) {
+        this.ports = ports;
+    }
+
+    void start(long seed) {
+        Random seeds = new Random(seed);
+        for (int client = 0; client < CLIENTS * ports.size(); client++) {
+            int instance = client % ports.size();
+            for (Purchase purchase : Purchase.values()) {
+                Random random = new Random(seeds.nextLong());
+                threads.execute(() -> buyUntilStopped(purchase, instance, random));
+            }
+        }
+    }
+
+    /** The instances may still work on requests afterwards. */
+    void stop() throws InterruptedException {
+        close();
+        assertThat(threads.awaitTermination(1, TimeUnit.MINUTES))
+                .as("the clients have stopped")
+                .isTrue();
+    }
+
+    int orders() {
+        return orders.get();
+    }
+
+    List<Confirmation> confirmations() {
+        return List.copyOf(confirmations);
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+
+    private void buyUntilStopped(Purchase purchase, int instance, Random random) {
+        try {
+            while (!threads.isShutdown()) {
+                buy(purchase, instance, random);
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void buy(Purchase purchase, int firstInstance, Random random) throws InterruptedException {
+        String order = purchase + "-" + orders.incrementAndGet();
+        String seat = purchase == Purchase.WITH_LOCK ? "seat-" + random.nextInt(HOT_SEATS) : "any";
+        for (int tried = 0; tried < TRIES; tried++) {
+            Thread.sleep(random.nextInt(LONGEST_PAUSE_MILLIS));
+            int port = ports.get((firstInstance + tried) % ports.size());
+            if (isConfirmed(port, purchase, order, seat) && random.nextInt(ONE_REPEATED_SUCCESS_IN) > 0) {
+                return;
+            }
+        }
+    }
+
+    private boolean isConfirmed(int port, Purchase purchase, String order, String seat) throws InterruptedException {
+        try {
+            confirmations.add(new Confirmation(order, Http.call(port, TIMEOUT, purchase.name(), order, seat)));
+            return true;
+        } catch (UncheckedIOException failed) {
+            // The instance has logged the failure, or is hit by a fault
+            return false;
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.coordination.process;
+
+import static io.coordination.process.Applications.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three processes sell tickets against a payment service, while they are killed, paused and cut off from the database. */
+@EnabledOnOs(OS.LINUX)
+class DurableSalesTests {
+
+    private static final String FAULTS_PROPERTY = "tickets.faults";
+
+    /** By default, one of each kind but the long pause, with which the test begins. */
+    private static final int FAULTS = Integer.getInteger(FAULTS_PROPERTY, 5);
+
+    private static final long SEED = Long.getLong("tickets.seed", 1);
+
+    /** A failed test keeps its database, as the tables show the cause. */
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path data;
+
+    @Test
+    void everyChargeEndsWithATicketOrARefund() throws Exception {
+        try (TicketShop shop = new TicketShop("durable-sales", TicketSales.Durable.class, data)) {
+            shop.open(SEED);
+            // A short run needs one takeover that does not depend on the seed
+            shop.begin(ServerFault.LONG_PAUSE, shop.servers.get(0));
+            await("another process undoes a sale of the paused one", () -> shop.records.undoneDuringPause() > 0);
+            shop.end(ServerFault.LONG_PAUSE, shop.servers.get(0));
+
+            new RandomFaults(shop, SEED).inject(FAULTS);
+            shop.stopSales(shop.servers);
+            shop.records.awaitNoOpenOperation();
+
+            assertThat(shop.records.violations()).isEmpty();
+            assertThat(shop.records.undoneByOthers()).isGreaterThan(FAULTS / 2);
+            assertThat(shop.records.undoneDuringPause()).isGreaterThan(FAULTS / 10);
+            assertThat(shop.records.undoneAgainAfterPause()).isGreaterThanOrEqualTo(FAULTS / 10);
+        }
+    }
+
+    /** One fault is enough, as the first is a kill. */
+    @Test
+    void withoutDurableSomeChargesHaveNeitherTicketNorRefund() throws Exception {
+        try (TicketShop shop = new TicketShop("sales-in-memory", TicketSales.class, data)) {
+            shop.open(SEED);
+
+            new RandomFaults(shop, SEED).inject(Integer.getInteger(FAULTS_PROPERTY, 1));
+            shop.stopSales(shop.servers);
+
+            assertThat(shop.records.violations()).containsKey(SalesRecords.UNSETTLED_CHARGES);
+        }
+    }
+
+    @Test
+    void afterAllInstancesAreKilledTheNextOneUndoesTheirSales() throws Exception {
+        try (TicketShop shop = new TicketShop("all-killed", TicketSales.Durable.class, data)) {
+            shop.open(SEED);
+            for (TicketServer server : shop.servers) {
+                shop.begin(ServerFault.KILL, server);
+            }
+            assertThat(shop.records.violations()).containsKey(SalesRecords.UNSETTLED_CHARGES);
+
+            TicketServer next = shop.servers.get(0);
+            shop.end(ServerFault.KILL, next);
+            shop.stopSales(List.of(next));
+            shop.records.awaitNoOpenOperation();
+
+            assertThat(shop.records.violations()).isEmpty();
+            assertThat(shop.records.undoneByOthers()).isPositive();
+        }
+    }
+}

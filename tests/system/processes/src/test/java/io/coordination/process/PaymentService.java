@@ -1,0 +1,57 @@
+package io.coordination.process;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import org.springframework.core.env.SimpleCommandLinePropertySource;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/**
+ * A payment service in a process of its own. It keys charges by the caller's attempt id. It remembers the refund of an unknown
+ * charge, and refuses that charge if it arrives later. Its connections to the database have no faults.
+ */
+final class PaymentService {
+
+    private static final int LONGEST_REQUEST_MILLIS = 100;
+    private static final int LONGEST_ANSWER_MILLIS = 200;
+
+    private static final String CHARGE = """
+            insert into payment (attempt, order_id, seat, node, charged) values (?, ?, ?, ?, true)
+            on conflict (attempt) do update set order_id = excluded.order_id, node = excluded.node
+            returning refunded
+            """;
+
+    private static final String REFUND = """
+            with call as (insert into refund (attempt, node) values (?, ?) returning attempt)
+            insert into payment (attempt, refunded) select attempt, true from call
+            on conflict (attempt) do update set refunded = true
+            """;
+
+    private final JdbcTemplate jdbc;
+
+    private PaymentService(JdbcTemplate jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    public static void main(String[] arguments) throws IOException {
+        SimpleCommandLinePropertySource properties = new SimpleCommandLinePropertySource(arguments);
+        HikariDataSource pool = new HikariDataSource();
+        pool.setJdbcUrl(properties.getProperty("spring.datasource.url"));
+        PaymentService service = new PaymentService(new JdbcTemplate(pool));
+        Http.serve(Integer.parseInt(properties.getProperty("payments.port")), service::answer);
+        OrderingInstance.forEachLine(() -> {});
+    }
+
+    private String answer(List<String> words) throws InterruptedException {
+        Object[] parameters = words.subList(1, words.size()).toArray();
+        Thread.sleep(ThreadLocalRandom.current().nextInt(LONGEST_REQUEST_MILLIS));
+        if (words.get(0).equals("refund")) {
+            jdbc.update(REFUND, parameters);
+        } else if (Boolean.TRUE.equals(jdbc.queryForObject(CHARGE, Boolean.class, parameters))) {
+            throw new IllegalStateException("The charge " + words.get(1) + " is refused: it was refunded before.");
+        }
+        Thread.sleep(ThreadLocalRandom.current().nextInt(LONGEST_ANSWER_MILLIS));
+        return "done";
+    }
+}

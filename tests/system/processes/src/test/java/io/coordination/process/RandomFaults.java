@@ -1,0 +1,110 @@
+package io.coordination.process;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/**
+ * Hits the servers of a shop with faults. Each server gets its next fault when it sells again, so faults of different servers overlap.
+ * Some faults hit all servers at once. The seed decides the order and the lengths of the faults, but not their timing.
+ */
+final class RandomFaults {
+
+    private static final List<ServerFault> KINDS = List.of(ServerFault.values());
+    private static final int ONE_ON_ALL_SERVERS_IN = 12;
+    private static final int LONGEST_CALM_MILLIS = 1_500;
+
+    private record Strike(ServerFault fault, List<TicketServer> servers, Duration calmBefore, Duration length) {
+
+        /** Until its servers sell again. It only spreads the faults evenly. */
+        Duration estimatedTime() {
+            return calmBefore.plus(length).plusSeconds(fault == ServerFault.KILL ? 8 : 1);
+        }
+    }
+
+    private final TicketShop shop;
+    private final Random random;
+
+    RandomFaults(TicketShop shop, long seed) {
+        this.shop = shop;
+        this.random = new Random(seed);
+    }
+
+    /** Returns when the last fault has ended. A fault that hits all servers counts once for each. */
+    void inject(int faults) throws InterruptedException, ExecutionException {
+        ExecutorService threads = Executors.newCachedThreadPool();
+        Map<TicketServer, Future<?>> latest = new HashMap<>();
+        try {
+            for (Strike strike : plan(faults)) {
+                List<Future<?>> earlier = new ArrayList<>();
+                strike.servers().stream()
+                        .filter(latest::containsKey)
+                        .forEach(server -> earlier.add(latest.get(server)));
+                Future<?> ended = threads.submit(() -> {
+                    awaitAll(earlier);
+                    run(strike);
+                    return null;
+                });
+                strike.servers().forEach(server -> latest.put(server, ended));
+            }
+            awaitAll(latest.values());
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    /** Each kind occurs once before any kind is repeated. The first fault is a kill, as its restart takes longest. */
+    private List<Strike> plan(int faults) {
+        List<Strike> strikes = new ArrayList<>();
+        List<ServerFault> kinds = new ArrayList<>(KINDS);
+        Map<TicketServer, Duration> busy = new HashMap<>();
+        shop.servers.forEach(server -> busy.put(server, Duration.ZERO));
+        int planned = 0;
+        while (planned < faults) {
+            if (kinds.isEmpty()) {
+                kinds.addAll(KINDS);
+                Collections.shuffle(kinds, random);
+            }
+            boolean mayHitAll = planned >= KINDS.size() && planned + shop.servers.size() <= faults;
+            List<TicketServer> servers = mayHitAll && random.nextInt(ONE_ON_ALL_SERVERS_IN) == 0
+                    ? shop.servers
+                    : List.of(Collections.min(shop.servers, Comparator.comparing(busy::get)));
+            ServerFault fault = kinds.remove(0);
+            Duration calm = Duration.ofMillis(random.nextInt(LONGEST_CALM_MILLIS));
+            Strike strike = new Strike(fault, servers, calm, fault.length(random));
+            Duration begin = Collections.max(servers.stream().map(busy::get).toList());
+            servers.forEach(server -> busy.put(server, begin.plus(strike.estimatedTime())));
+            strikes.add(strike);
+            planned += servers.size();
+        }
+        return strikes;
+    }
+
+    private void run(Strike strike) throws IOException, InterruptedException {
+        strike.servers().forEach(TicketServer::awaitSales);
+        Thread.sleep(strike.calmBefore().toMillis());
+        for (TicketServer server : strike.servers()) {
+            shop.begin(strike.fault(), server);
+        }
+        Thread.sleep(strike.length().toMillis());
+        for (TicketServer server : strike.servers()) {
+            shop.end(strike.fault(), server);
+        }
+    }
+
+    private static void awaitAll(Iterable<Future<?>> strikes) throws InterruptedException, ExecutionException {
+        for (Future<?> strike : strikes) {
+            strike.get();
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package io.coordination.process;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Random;
+
+/** A fault of one {@link TicketServer}. Its length is a random multiple of the journal's lease. */
+enum ServerFault {
+    KILL(0, 0.5),
+    SHORT_PAUSE(0.1, 0.6),
+    /** Connections to the database are closed, and so are new ones. */
+    RESET(0.1, 2),
+    /** Nothing gets through, and no connection is closed. The statements arrive afterwards. */
+    SILENCE(0.5, 2.5),
+    /** Statements arrive, but their answers do not. Then the connections are closed, so the outcome of commits is unknown. */
+    LOST_ANSWERS(0.1, 1.5),
+    LONG_PAUSE(1.5, 2.5);
+
+    private final double fewestLeases;
+    private final double mostLeases;
+
+    ServerFault(double fewestLeases, double mostLeases) {
+        this.fewestLeases = fewestLeases;
+        this.mostLeases = mostLeases;
+    }
+
+    Duration length(Random random) {
+        return Duration.ofMillis(Math.round(TicketShop.LEASE.toMillis() * random.nextDouble(fewestLeases, mostLeases)));
+    }
+
+    void begin(TicketServer server) throws IOException, InterruptedException {
+        switch (this) {
+            case KILL -> server.kill();
+            case SHORT_PAUSE, LONG_PAUSE -> server.pause();
+            case RESET -> server.wire.cut();
+            case SILENCE -> server.wire.silence(true, true);
+            case LOST_ANSWERS -> server.wire.silence(false, true);
+        }
+    }
+
+    void end(TicketServer server) throws IOException, InterruptedException {
+        switch (this) {
+            case KILL -> server.start();
+            case SHORT_PAUSE, LONG_PAUSE -> server.resume();
+            case RESET, SILENCE -> server.wire.heal();
+            case LOST_ANSWERS -> {
+                server.wire.cut();
+                server.wire.heal();
+            }
+        }
+    }
+}

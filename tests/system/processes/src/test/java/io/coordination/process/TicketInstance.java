@@ -1,0 +1,67 @@
+package io.coordination.process;
+
+import io.coordination.process.TicketSales.Order;
+import io.coordination.process.TicketSales.Receipt;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+
+/** A process that sells tickets over HTTP. The property {@code spring.main.sources} names its class of {@link TicketSales}. */
+@Configuration(proxyBeanMethods = false)
+@EnableAutoConfiguration
+class TicketInstance {
+
+    /** The request for the number of purchases that are under way. */
+    static final String RUNNING = "running";
+
+    private static final Logger log = LoggerFactory.getLogger(TicketInstance.class);
+
+    enum Purchase {
+        IN_ONE_TRANSACTION,
+        WITH_LOCK,
+        IN_STEPS
+    }
+
+    private final TicketSales sales;
+    private final AtomicInteger running = new AtomicInteger();
+
+    TicketInstance(TicketSales sales) {
+        this.sales = sales;
+    }
+
+    public static void main(String[] arguments) throws IOException {
+        ConfigurableApplicationContext application = OrderingInstance.start(arguments, TicketInstance.class);
+        int port = application.getEnvironment().getRequiredProperty("tickets.port", Integer.class);
+        Http.serve(port, application.getBean(TicketInstance.class)::answer);
+        OrderingInstance.forEachLine(() -> {});
+    }
+
+    private String answer(List<String> words) throws InterruptedException {
+        if (words.get(0).equals(RUNNING)) {
+            return running.toString();
+        }
+        running.incrementAndGet();
+        try {
+            return sell(Purchase.valueOf(words.get(0)), new Order(words.get(1), words.get(2)))
+                    .payment();
+        } catch (RuntimeException e) {
+            log.info("The purchase {} failed: {}", words, e.toString());
+            throw e;
+        } finally {
+            running.decrementAndGet();
+        }
+    }
+
+    private Receipt sell(Purchase purchase, Order order) throws InterruptedException {
+        return switch (purchase) {
+            case IN_ONE_TRANSACTION -> sales.sell(order);
+            case WITH_LOCK -> sales.sellSeat(order);
+            case IN_STEPS -> sales.sellInSteps(order);
+        };
+    }
+}

@@ -1,0 +1,180 @@
+package io.coordination.process;
+
+import io.coordination.annotation.AtomicOperation;
+import io.coordination.annotation.WithLock;
+import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.operation.RollbackContext;
+import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Three ways to sell a ticket, as applications write them. The operations are not durable; those of {@link Durable} are. */
+class TicketSales {
+
+    private static final Duration PAYMENT_TIMEOUT = Duration.ofSeconds(10);
+    private static final int ONE_FAILURE_IN = 20;
+
+    record Order(String id, String seat) {}
+
+    record Receipt(String payment) {}
+
+    @Autowired
+    private ObjectProvider<TicketSales> proxy;
+
+    @Autowired
+    private AtomicOperationExecutor operations;
+
+    @Autowired
+    private JdbcTemplate jdbc;
+
+    @Value("${coordination.node-id}")
+    private String node;
+
+    @Value("${payments.port}")
+    private int payments;
+
+    @AtomicOperation(name = "sell", id = "#order.id", rollback = "refund")
+    @Transactional
+    public Receipt sell(Order order) throws InterruptedException {
+        return payAndInsertTicket(order);
+    }
+
+    /** Notes the half-done sales that it finds for its seat. The note is committed only if this sale succeeds. */
+    @AtomicOperation(name = "sell-seat", id = "#order.id", rollback = "refund")
+    @WithLock(name = "seat", key = "#order.seat", waitAtMost = "3s")
+    @Transactional
+    public Receipt sellSeat(Order order) throws InterruptedException {
+        jdbc.update(
+                "insert into seen_under_lock select attempt, ?, ? from unsettled where seat = ?",
+                order.id(),
+                node,
+                order.seat());
+        return payAndInsertTicket(order);
+    }
+
+    @AtomicOperation(name = "sell-in-steps", id = "#order.id")
+    public Receipt sellInSteps(Order order) throws InterruptedException {
+        TicketSales steps = proxy.getObject();
+        steps.reserve(order);
+        Receipt receipt = steps.charge(order);
+        steps.issue(order, receipt);
+        failSometimes();
+        return receipt;
+    }
+
+    @AtomicOperation(name = "reserve", rollback = "release")
+    @Transactional
+    public void reserve(Order order) {
+        jdbc.update("insert into reservation (attempt, order_id, node) values (?, ?, ?)", attempt(), order.id(), node);
+    }
+
+    @AtomicOperation(name = "charge", rollback = "refund")
+    public Receipt charge(Order order) throws InterruptedException {
+        return pay(order);
+    }
+
+    @AtomicOperation(name = "issue", rollback = "revoke")
+    @Transactional
+    public void issue(Order order, Receipt receipt) {
+        insertTicket(order, receipt);
+    }
+
+    @Transactional
+    public void release(RollbackContext context) {
+        jdbc.update("delete from reservation where attempt = ?", key(context.attemptId()));
+    }
+
+    public void refund(RollbackContext context) throws InterruptedException {
+        Http.call(payments, PAYMENT_TIMEOUT, "refund", key(context.attemptId()), node);
+    }
+
+    @Transactional
+    public void revoke(RollbackContext context) {
+        jdbc.update("delete from ticket where attempt = ?", key(context.attemptId()));
+    }
+
+    /** The attempt id of an operation that is not durable is unique only within its process. */
+    String key(String attemptId) {
+        return node + "/" + attemptId;
+    }
+
+    private Receipt payAndInsertTicket(Order order) throws InterruptedException {
+        Receipt receipt = pay(order);
+        insertTicket(order, receipt);
+        failSometimes();
+        return receipt;
+    }
+
+    private Receipt pay(Order order) throws InterruptedException {
+        Http.call(payments, PAYMENT_TIMEOUT, "charge", attempt(), order.id(), order.seat(), node);
+        return new Receipt(attempt());
+    }
+
+    private void insertTicket(Order order, Receipt receipt) {
+        jdbc.update(
+                "insert into ticket (attempt, order_id, payment, node) values (?, ?, ?, ?)",
+                attempt(),
+                order.id(),
+                receipt.payment(),
+                node);
+    }
+
+    private String attempt() {
+        return key(operations.current().orElseThrow().attemptId());
+    }
+
+    private static void failSometimes() {
+        if (ThreadLocalRandom.current().nextInt(ONE_FAILURE_IN) == 0) {
+            throw new IllegalStateException("The sale fails on purpose.");
+        }
+    }
+
+    /** Adds {@code durable = true}, and inherits the transactions and the lock. */
+    static class Durable extends TicketSales {
+
+        @Override
+        String key(String attemptId) {
+            return attemptId;
+        }
+
+        @Override
+        @AtomicOperation(name = "sell", id = "#order.id", rollback = "refund", durable = true)
+        public Receipt sell(Order order) throws InterruptedException {
+            return super.sell(order);
+        }
+
+        @Override
+        @AtomicOperation(name = "sell-seat", id = "#order.id", rollback = "refund", durable = true)
+        public Receipt sellSeat(Order order) throws InterruptedException {
+            return super.sellSeat(order);
+        }
+
+        @Override
+        @AtomicOperation(name = "sell-in-steps", id = "#order.id", durable = true)
+        public Receipt sellInSteps(Order order) throws InterruptedException {
+            return super.sellInSteps(order);
+        }
+
+        @Override
+        @AtomicOperation(name = "reserve", rollback = "release", durable = true)
+        public void reserve(Order order) {
+            super.reserve(order);
+        }
+
+        @Override
+        @AtomicOperation(name = "charge", rollback = "refund", durable = true)
+        public Receipt charge(Order order) throws InterruptedException {
+            return super.charge(order);
+        }
+
+        @Override
+        @AtomicOperation(name = "issue", rollback = "revoke", durable = true)
+        public void issue(Order order, Receipt receipt) {
+            super.issue(order, receipt);
+        }
+    }
+}

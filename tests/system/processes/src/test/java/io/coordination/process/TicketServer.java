@@ -1,0 +1,73 @@
+package io.coordination.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.test.network.Wire;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.UUID;
+
+/** The place of one {@link TicketInstance}: its port, and its wire to the database. Each process there has a new node id. */
+final class TicketServer {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final int POOL_SIZE = 10;
+    private static final int TICKETS_AS_PROGRESS = 5;
+
+    final int port;
+    final Wire wire;
+
+    private final Applications applications;
+    private volatile String node = "none";
+
+    TicketServer(Applications applications, int port, int databasePort) {
+        this.applications = applications;
+        this.port = port;
+        this.wire = new Wire(0, databasePort);
+    }
+
+    String node() {
+        return node;
+    }
+
+    void start() throws IOException {
+        node = "node-" + UUID.randomUUID().toString().substring(0, 8);
+        String url = "jdbc:postgresql://localhost:" + wire.port() + "/postgres?user=postgres&socketFactory="
+                + DelayedSockets.class.getName();
+        applications.start(
+                TicketInstance.class,
+                node,
+                Map.of(
+                        "tickets.port", port,
+                        "spring.datasource.url", url,
+                        "spring.datasource.hikari.maximum-pool-size", POOL_SIZE));
+    }
+
+    void kill() throws InterruptedException {
+        applications.kill(node);
+    }
+
+    void pause() throws IOException, InterruptedException {
+        applications.signal(node, "STOP");
+    }
+
+    void resume() throws IOException, InterruptedException {
+        applications.signal(node, "CONT");
+    }
+
+    void awaitSales() {
+        applications.awaitRows("ticket", TICKETS_AS_PROGRESS, node);
+    }
+
+    /** Whether the process answers, and works on no purchase. */
+    boolean isIdle() throws InterruptedException {
+        assertThat(applications.isAlive(node)).as("%s is alive", node).isTrue();
+        try {
+            return Http.call(port, TIMEOUT, TicketInstance.RUNNING).equals("0");
+        } catch (UncheckedIOException notStartedYet) {
+            return false;
+        }
+    }
+}
