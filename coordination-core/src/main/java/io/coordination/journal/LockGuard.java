@@ -20,7 +20,9 @@ record LockGuard(Parts parts, Takeover takeover) implements LeaseGuard {
 
     @Override
     public boolean guards(String name) {
-        return parts.definitions().hasLockName(name) && !takeover.isAcquiring();
+        // In this order, as the first survey may add the name meanwhile
+        return (parts.recovery().awaitsFirstSurvey() || parts.definitions().hasLockName(name))
+                && !takeover.isAcquiring();
     }
 
     @Override

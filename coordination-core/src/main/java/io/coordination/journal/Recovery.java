@@ -50,6 +50,7 @@ final class Recovery {
     private volatile boolean isRunning;
     private volatile Journal.Survey survey = new Journal.Survey(Set.of(), 0, 0, 0);
     private volatile @Nullable Long surveyedAtNanos;
+    private volatile boolean hasTriedSurvey;
     private String lastUnknown = "";
 
     Recovery(JournalContext context, Owner owner, Definitions definitions, Takeover takeover) {
@@ -94,12 +95,21 @@ final class Recovery {
         return at != null && context.time().nanos() - at <= lifetime;
     }
 
+    /** Until then, an attempt may be open under any lock. A failure ends the wait too, so that an outage does not refuse all locks. */
+    boolean awaitsFirstSurvey() {
+        return !hasTriedSurvey && isRunning && !definitions.isEmpty();
+    }
+
     private void survey() {
         if (isRunning) {
             surveying.requestAfter(context.settings().pollInterval());
-            survey = context.journal().get().survey();
-            surveyedAtNanos = context.time().nanos();
-            definitions.addLockNames(survey.lockNames());
+            try {
+                survey = context.journal().get().survey();
+                surveyedAtNanos = context.time().nanos();
+                definitions.addLockNames(survey.lockNames());
+            } finally {
+                hasTriedSurvey = true;
+            }
         }
     }
 
