@@ -1,5 +1,7 @@
 package io.coordination.journal;
 
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseState;
@@ -50,6 +52,11 @@ final class AttemptLocks {
     /** Runs a rollback under the kept locks, on any thread. */
     void runUnder(Callable<?> rollback) throws Exception {
         Rollbacks.runUnder(kept, rollback);
+    }
+
+    /** The kept leases, and the given one. */
+    List<Lease> with(@Nullable Lease own) {
+        return Stream.concat(Stream.ofNullable(own), kept.stream()).toList();
     }
 
     void release() {

@@ -219,6 +219,8 @@ final class DurableCall implements Journaled {
                 given.attempt(),
                 given.lease(),
                 intent().attemptId());
+        RollbackWatch watch = new RollbackWatch(
+                parts.context(), intent(), attempt().locks.with(given.lease()), problem -> parts.owner().reportHanging(attempt().rootId(), parts.owner().running(), problem));
         try {
             attempt().locks.runUnder(() -> {
                 rollback.undo(context);
@@ -227,6 +229,8 @@ final class DurableCall implements Journaled {
         } catch (Exception | Error failure) {
             attempt().rollbackFailed(definition.name(), failure);
             throw failure;
+        } finally {
+            watch.close();
         }
     }
 

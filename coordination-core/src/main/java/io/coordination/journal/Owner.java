@@ -1,5 +1,7 @@
 package io.coordination.journal;
 
+import io.coordination.runtime.SanitizingLogger;
+import org.slf4j.Logger;
 import java.util.List;
 import io.coordination.runtime.SecureNonces;
 import io.coordination.runtime.SerialTask;
@@ -18,6 +20,8 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** This process as the owner of attempts: its lease, and the attempts that it runs or undoes now. Safe for any thread. */
 final class Owner {
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
     /** Random, so that nothing depends on a node id. */
     final String id = new SecureNonces().hex().substring(0, 20);
@@ -123,11 +127,26 @@ final class Owner {
         }
     }
 
+    /** The progress of an attempt that this process has begun. */
+    Progress running() {
+        return new Progress(Progress.State.OPEN, id, 0, 0, "", Duration.ZERO);
+    }
+
+    /** Marks an attempt as stuck whose rollback still runs in this process. */
+    void reportHanging(String rootId, Progress own, String problem) {
+        log.warn("{} Its operation is stuck until it ends.", problem);
+        try {
+            boolean unused = context.journal().get().replace(rootId, own, own.delayed(problem, Duration.ZERO));
+        } catch (RuntimeException failure) {
+            log.debug("The journal does not know of the hanging rollback", failure);
+        }
+    }
+
     /** Leaves an attempt to recovery. If the replacement fails, an instance has taken it over after the end of its body. */
     void release(String rootId, List<End> aborts, String problem) {
         Journal journal = context.journal().get();
         aborts.forEach(journal::end);
-        Progress running = new Progress(Progress.State.OPEN, id, 0, 0, "", Duration.ZERO);
+        Progress running = running();
         Progress released = problem.isEmpty()
                 ? running.released("", Duration.ZERO)
                 : running.counted().released(problem, context.settings().backoff(1));

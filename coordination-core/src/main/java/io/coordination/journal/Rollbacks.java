@@ -10,7 +10,6 @@ import io.coordination.operation.RollbackReport;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.SanitizingLogger;
-import io.coordination.time.Scheduler;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -91,15 +90,15 @@ record Rollbacks(JournalContext context, Definitions definitions) {
         long began = context.time().nanos();
         RunningBody running = new RunningBody();
         AtomicBoolean isLate = new AtomicBoolean();
-        Scheduler.Scheduled timeout = context.after(intent.rollbackTimeout(), () -> {
+        List<Lease> leases = List.copyOf(held.values());
+        RollbackWatch watch = new RollbackWatch(context, intent, leases, problem -> {
             isLate.set(true);
             running.interrupt();
-            timedOut.accept(
-                    "The rollback of \"" + intent.name() + "\" has not ended within " + intent.rollbackTimeout() + ".");
+            timedOut.accept(problem);
         });
         Throwable failure = null;
         try {
-            runUnder(List.copyOf(held.values()), () -> {
+            runUnder(leases, () -> {
                 readable.rollback().undo(readable.arguments(), given);
                 return given;
             });
@@ -107,7 +106,7 @@ record Rollbacks(JournalContext context, Definitions definitions) {
             failure = failed;
             log.error("The rollback of {} failed, try {}", intent.operationId(), tries, failed);
         } finally {
-            timeout.cancel();
+            watch.close();
             running.leave();
         }
         RollbackReport report = new RollbackReport(

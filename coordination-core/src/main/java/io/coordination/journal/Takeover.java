@@ -190,7 +190,7 @@ final class Takeover {
             if (!owner.isUnbroken(leaseMark) && !isClaimed(rootId, claim)) {
                 return BUSY;
             }
-            String failure = rollbacks.run(step, held, claim.tries(), late -> reportHanging(attempt, claim, late));
+            String failure = rollbacks.run(step, held, claim.tries(), late -> owner.reportHanging(rootId, claim, late));
             if (failure.isEmpty() && steps.size() > 1) {
                 journal.write(List.of(new Change(step.step().intent(), Change.Kind.UNDONE)));
             }
@@ -216,14 +216,6 @@ final class Takeover {
         return root != null
                 && root.progress().state() == claim.state()
                 && root.progress().owner().equals(claim.owner());
-    }
-
-    private void reportHanging(StoredAttempt attempt, Progress claim, String problem) {
-        try {
-            Object unused = report(attempt, claim, claim.delayed(problem, Duration.ZERO));
-        } catch (RuntimeException failure) {
-            log.warn("{} The journal could not be told.", problem, failure);
-        }
     }
 
     private String delay(StoredAttempt attempt, Progress next, Progress seen, String problem) {

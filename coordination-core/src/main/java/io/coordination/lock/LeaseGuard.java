@@ -15,4 +15,17 @@ public interface LeaseGuard {
 
     /** Completes when the leases may be used. If it fails, they are released, and the caller gets the exception. */
     CompletableFuture<?> check(List<Lease> leases);
+
+    /**
+     * Ends the waits of this instance for the locks of a lease, as busy.
+     *
+     * @param reason sentences for their exceptions
+     */
+    static void refuseWaiters(Lease lease, String reason) {
+        for (Lease each : lease.byResource().values()) {
+            if (each instanceof LeaseHandle handle) {
+                handle.refuseWaiters(Refusal.busy(null).withBottleneck(reason));
+            }
+        }
+    }
 }

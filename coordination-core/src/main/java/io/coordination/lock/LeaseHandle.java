@@ -216,6 +216,10 @@ final class LeaseHandle implements Lease {
                 : Releases.NONE_PENDING;
     }
 
+    void refuseWaiters(Refusal refusal) {
+        step((lock, now) -> lock.waiters.callers().toList().forEach(waiter -> lock.refuse(waiter, refusal, now)));
+    }
+
     void prepareCallingThread() {
         manager.workListeners.beforeWork(this, grant.grantedAt.nanos());
     }

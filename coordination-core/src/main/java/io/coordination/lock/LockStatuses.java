@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what a manager holds and waits for. A held permit has a status of its own, and the callers that wait for any permit are those of its lock. */
@@ -42,7 +41,7 @@ record LockStatuses(TimeSource time, List<Stripe> all, Function<Resource, Stripe
                 found.add(new Acquisition(grant.waiter.holder, grant.waiter.thread, true, held));
             }
             return found.addAll(
-                    callers(lock).limit(maximum - found.size()).map(waiting).toList());
+                    lock.waiters.callers().limit(maximum - found.size()).map(waiting).toList());
         });
         found.addAll(permits.callers(resource).stream()
                 .limit(maximum - found.size())
@@ -59,7 +58,7 @@ record LockStatuses(TimeSource time, List<Stripe> all, Function<Resource, Stripe
                 count(grant.waiter, 1, 0, found);
             }
         }));
-        permits.locks().forEach(lock -> permits.callers(lock).forEach(caller -> count(caller, 0, 1, found)));
+        permits.locks().forEach(lock -> permits.lock.waiters.callers().forEach(caller -> count(caller, 0, 1, found)));
         return List.copyOf(found.values());
     }
 
@@ -80,21 +79,17 @@ record LockStatuses(TimeSource time, List<Stripe> all, Function<Resource, Stripe
         return new LockStatus(
                 resource,
                 grant == null || grant.waiter instanceof Place ? null : held(grant, time.now()),
-                (int) callers(lock).count(),
+                (int) lock.waiters.callers().count(),
                 busy == null ? null : busy.holder(),
                 busy == null ? null : busy.elsewhere());
     }
 
     private LockStatus withCallersForPermits(Resource lock, @Nullable LockStatus status) {
-        int callers = permits.callers(lock).size();
+        int callers = permits.lock.waiters.callers().size();
         return status == null
                 ? new LockStatus(lock, null, callers, null)
                 : new LockStatus(
                         lock, status.held(), status.waiting() + callers, status.heldElsewhere(), status.elsewhere());
-    }
-
-    private static Stream<Waiter> callers(ResourceLock lock) {
-        return lock.waiters.queue.stream().filter(waiter -> !(waiter instanceof Place));
     }
 
     private static boolean isInUse(LockStatus status) {

@@ -1,5 +1,6 @@
 package io.coordination.lock;
 
+import java.util.stream.Stream;
 import io.coordination.time.Moment;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,6 +28,11 @@ final class Waiters {
         List<Waiter> taken = take(waiter -> waiter.waitEnds() <= now.nanos());
         earliestEnd = queue.stream().mapToLong(Waiter::waitEnds).min().orElse(Long.MAX_VALUE);
         return taken;
+    }
+
+    /** Without the places of callers that wait for any permit. */
+    Stream<Waiter> callers() {
+        return queue.stream().filter(waiter -> !(waiter instanceof Place));
     }
 
     long due() {

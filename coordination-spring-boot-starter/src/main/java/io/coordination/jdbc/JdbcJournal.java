@@ -1,5 +1,6 @@
 package io.coordination.jdbc;
 
+import java.util.function.Predicate;
 import org.springframework.transaction.PlatformTransactionManager;
 import io.coordination.jdbc.ConnectionPool.Purpose;
 import io.coordination.jdbc.Dialect.Commit;
@@ -40,6 +41,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
     private final DedicatedConnections connections;
     private final CallersTransaction transaction;
     private final @Nullable CommitPipeline pipeline;
+private final Predicate<DataSource> hasConnections;
 private final JournalTables tables;
     private final JournalInserts inserts;
     private final JournalChanges changes;
@@ -61,10 +63,12 @@ private final JournalTables tables;
     /**
      * Opens nothing yet.
      *
+     * @param hasConnections tells whether the data source can give a connection at once; true if that is unknown
      * @param transactions gets a listener if its commits can carry a verdict; null if the application has no single manager
      */
-    public JdbcJournal(DataSource dataSource, @Nullable PlatformTransactionManager transactions, JournalTable table, String nodeId, JournalSettings settings) {
-        pipeline = CommitPipeline.attachTo(transactions, dataSource);
+    public JdbcJournal(DataSource dataSource, Predicate<DataSource> hasConnections, @Nullable PlatformTransactionManager transactions, JournalTable table, String nodeId, JournalSettings settings) {
+        this.hasConnections = hasConnections;
+pipeline = CommitPipeline.attachTo(transactions, dataSource);
         connections = DedicatedConnections.forOperations(dataSource, table);
         transaction = new CallersTransaction(dataSource);
         tables = new JournalTables(table, nodeId, connections);
@@ -151,6 +155,11 @@ private final JournalTables tables;
     @Override
     public @Nullable Transaction transaction() {
         return JournalTransaction.current(transaction, inserts, pipeline);
+    }
+
+    @Override
+    public boolean isPoolExhausted() {
+        return !hasConnections.test(transaction.dataSource());
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.coordination.benchmarks.recovery;
 
+import java.lang.management.CompilationMXBean;
+import java.lang.management.ManagementFactory;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Page;
 import io.coordination.benchmarks.report.Spread;
@@ -19,8 +21,10 @@ import java.util.Set;
 /** The rates of the contenders on one database. */
 final class Throughput {
 
-    /** Iterations for each contender in the first application, while the JIT compiler works. Later ones get one. */
-    private static final int FIRST_WARM_UP = 4;
+    /** The JIT compiler is quiet when it works for less than this part of a trial. */
+    private static final double QUIET = 0.1;
+
+    private static final int MAXIMUM_WARM_UP_TRIALS = 15;
 
     private static final List<String> COLUMNS = List.of(
             "",
@@ -34,7 +38,6 @@ final class Throughput {
     private final Schedule schedule;
     private final Page page;
     private final Goals goals;
-    private int warmUp = FIRST_WARM_UP;
 
     Throughput(Servers servers, Schedule schedule, Page page, Goals goals) {
         this.servers = servers;
@@ -50,16 +53,27 @@ final class Throughput {
         // DBOS runs on PostgreSQL only
         contenders.removeIf(contender -> contender.isPeer() && store != Store.POSTGRESQL);
         try (Shop shop = new Shop(servers, store, poolSize, contenders)) {
-            Duration length = schedule.iteration().multipliedBy(warmUp);
-            warmUp = 1;
             for (Contender contender : contenders) {
-                Shop.Result unused = shop.run(contender, Body.READ_UPDATE_INSERT, Shop.MAXIMUM_THREADS, length);
+                warmUp(shop, contender, bodies);
             }
             for (int threads : threadCounts) {
                 for (Body body : bodies) {
                     String callers = threads == 1 ? "1 thread" : threads + " threads, pool of " + poolSize;
                     addTable(store.label() + ", " + callers + ", " + body.label, shop, contenders, body, threads);
                 }
+            }
+        }
+    }
+
+    /** On two cores, the compiler takes a third of the processor from a contender for up to a minute. */
+    private void warmUp(Shop shop, Contender contender, List<Body> bodies) throws Exception {
+        CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
+        Duration length = schedule.iteration().multipliedBy(3);
+        for (int trial = 0; trial < MAXIMUM_WARM_UP_TRIALS; trial++) {
+            long before = compiler.getTotalCompilationTime();
+            Shop.Result unused = shop.run(contender, bodies.get(trial % bodies.size()), Shop.MAXIMUM_THREADS, length);
+            if (compiler.getTotalCompilationTime() - before < QUIET * length.toMillis()) {
+                return;
             }
         }
     }

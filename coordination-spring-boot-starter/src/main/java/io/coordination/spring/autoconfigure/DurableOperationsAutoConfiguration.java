@@ -123,7 +123,7 @@ public final class DurableOperationsAutoConfiguration {
             DurableOperationProperties durable = properties.operations().durable();
             boolean isLate = databases.createJournal(durable.table());
             JdbcJournal journal = new JdbcJournal(
-                    databases.ofApplication(), transactions.getIfUnique(), new JournalTable(durable.table(), databases.application),
+                    databases.ofApplication(), HikariPools::hasConnections, transactions.getIfUnique(), new JournalTable(durable.table(), databases.application),
                     own.nodeId(),
                     durable.settings());
             try {
