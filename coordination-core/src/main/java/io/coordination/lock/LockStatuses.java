@@ -58,7 +58,7 @@ record LockStatuses(TimeSource time, List<Stripe> all, Function<Resource, Stripe
                 count(grant.waiter, 1, 0, found);
             }
         }));
-        permits.locks().forEach(lock -> permits.lock.waiters.callers().forEach(caller -> count(caller, 0, 1, found)));
+        permits.locks().forEach(lock -> permits.callers(lock).forEach(caller -> count(caller, 0, 1, found)));
         return List.copyOf(found.values());
     }
 
@@ -85,7 +85,7 @@ record LockStatuses(TimeSource time, List<Stripe> all, Function<Resource, Stripe
     }
 
     private LockStatus withCallersForPermits(Resource lock, @Nullable LockStatus status) {
-        int callers = permits.lock.waiters.callers().size();
+        int callers = permits.callers(lock).size();
         return status == null
                 ? new LockStatus(lock, null, callers, null)
                 : new LockStatus(
