@@ -5,21 +5,14 @@ import io.coordination.durable.DurableListeners;
 import io.coordination.durable.ListenerBacklog;
 import io.coordination.durable.StoredDeadLetter;
 import io.coordination.runtime.SanitizingLogger;
-import io.coordination.runtime.Workers;
 import io.coordination.spring.actuate.DurableReport.StoredLetterRow;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.context.ApplicationEventPublisher;
@@ -38,21 +31,17 @@ public final class DurableOrders {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.durable");
 
-    /** Shorter than the time for which the page waits for the instance that acts. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(8);
-
-    private static final String STILL_RUNNING = "The order is still running. The log will have its outcome.";
-
     private final DurableListeners listeners;
     private final ApplicationEventPublisher events;
     private final boolean hideData;
-    private final Executor threads = Workers.atMost(4, 4, "coordination-order");
+    private final DatabaseCalls calls;
 
     /** @param hideData whether payloads and the messages of exceptions are left out */
     public DurableOrders(DurableListeners listeners, ApplicationEventPublisher events, boolean hideData) {
         this.listeners = listeners;
         this.events = events;
         this.hideData = hideData;
+        this.calls = new DatabaseCalls(hideData, log);
     }
 
     /**
@@ -74,14 +63,13 @@ public final class DurableOrders {
 
     /** @param listener null for all */
     StoredLetters list(@Nullable String listener, int maximum) {
-        return withTimeout(
+        return calls.read(
                 () -> new StoredLetters(
                         listeners.deadLetters(listener, maximum).stream()
                                 .map(letter -> StoredLetterRow.of(letter, hideData))
                                 .toList(),
                         null),
-                problem -> new StoredLetters(null, problem),
-                Words.noAnswerWithin(TIMEOUT));
+                problem -> new StoredLetters(null, problem));
     }
 
     /** @param id of a dead letter or of its message; null for all dead letters of the listener */
@@ -100,8 +88,7 @@ public final class DurableOrders {
 
     /** Refuses while a running instance has the listener. */
     public Result retire(String topic, String listener, Operator operator) {
-        return withTimeout(
-                () -> retireNow(topic, listener, operator), problem -> new Result(0, problem), STILL_RUNNING);
+        return calls.change(() -> retireNow(topic, listener, operator), problem -> new Result(0, problem));
     }
 
     private Result retireNow(String topic, String listener, Operator operator) {
@@ -115,24 +102,6 @@ public final class DurableOrders {
         log.warn("The listener {} of the topic {} was retired by order of {}.", listener, topic, operator.name());
         operator.audit(events, RETIRE_AUDIT_TYPE, Map.of("topic", topic, "listener", listener));
         return new Result(1, "The listener is retired, and its backlog is deleted. Its dead letters stay.");
-    }
-
-    /** @param unfinished makes the result from the reason why the call has none */
-    private <T> T withTimeout(Supplier<T> call, Function<String, T> unfinished, String whenLate) {
-        try {
-            return CompletableFuture.supplyAsync(call, threads)
-                    .exceptionally(wrapped ->
-                            unfinished.apply(failed(Objects.requireNonNullElse(wrapped.getCause(), wrapped))))
-                    .completeOnTimeout(unfinished.apply(whenLate), TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                    .join();
-        } catch (RejectedExecutionException full) {
-            return unfinished.apply("Refused: too many earlier orders wait for the database. Try again later.");
-        }
-    }
-
-    private String failed(Throwable failure) {
-        log.warn("An order for durable listeners has failed.", failure);
-        return Words.databaseFailure(failure, hideData);
     }
 
     /** Redelivers or discards the stored dead letters of one listener. */
@@ -155,7 +124,7 @@ public final class DurableOrders {
 
         /** Returns the outcome. */
         String run(Operator operator, String auditType, String countName) {
-            return withTimeout(() -> runNow(operator, auditType, countName), Function.identity(), STILL_RUNNING);
+            return calls.change(() -> runNow(operator, auditType, countName), Function.identity());
         }
 
         private String runNow(Operator operator, String auditType, String countName) {
@@ -169,7 +138,7 @@ public final class DurableOrders {
                             .forEach(this::change);
                 }
             } catch (RuntimeException failure) {
-                problem = failed(failure);
+                problem = calls.failed(failure);
             }
             int changed = count.get();
             if (changed == 0 && problem == null) {

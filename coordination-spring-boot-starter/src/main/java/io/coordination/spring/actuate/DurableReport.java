@@ -23,10 +23,6 @@ public record DurableReport(
         @Nullable Instant readAt,
         @Nullable String problem) {
 
-    DurableReport withProblem(String newProblem) {
-        return new DurableReport(listeners, deadLetters, readAt, newProblem);
-    }
-
     /**
      * The backlog of a registered listener.
      *
@@ -84,15 +80,9 @@ public record DurableReport(
                     letter.message().toString(),
                     letter.node(),
                     letter.attempts(),
-                    hideData ? exceptionClass(letter.error()) : letter.error(),
+                    hideData ? Words.exceptionClass(letter.error()) : letter.error(),
                     letter.failedAt(),
                     hideData ? null : new String(letter.payload().bytes(), StandardCharsets.UTF_8));
-        }
-
-        /** An exception may override {@code toString}, and then begin with data. */
-        private static String exceptionClass(String error) {
-            String start = error.split(":", 2)[0];
-            return start.matches("[\\w$]+\\.[\\w$.]+") ? start : "(hidden)";
         }
 
         StoredLetterRow shortened() {

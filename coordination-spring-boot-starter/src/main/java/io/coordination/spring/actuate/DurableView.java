@@ -2,55 +2,43 @@ package io.coordination.spring.actuate;
 
 import io.coordination.durable.DurableListeners;
 import io.coordination.durable.StoredDeadLetter;
-import io.coordination.runtime.Workers;
 import io.coordination.spring.actuate.DurableReport.ListenerRow;
 import io.coordination.spring.actuate.DurableReport.StoredLetterRow;
 import io.coordination.time.TimeSource;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Reports the listeners of durable topics. One query runs at a time, and concurrent callers share it. If it fails or takes more than 2 s,
- * they get the previous result with a problem. Safe for any thread.
- */
+/** Reports the listeners of durable topics. Safe for any thread. */
 public final class DurableView {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.durable");
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final int MAX_LISTENERS_WITH_LETTERS = 16;
     private static final int LETTERS_PER_LISTENER = 16;
     private static final int LETTERS_SEARCHED_FOR_RETIRED = 100;
 
     private final DurableListeners listeners;
-    private final TimeSource time;
     private final boolean hideData;
-    private final Executor thread = Workers.onDemand("coordination-backlog");
-    private volatile DurableReport latest = new DurableReport(List.of(), List.of(), null, null);
+    private final SharedQuery<Rows> rows;
 
-    /** Belongs to the query that runs, and tells whether it has ended in time. Null while none runs. */
-    private @Nullable CompletableFuture<Boolean> running;
+    private record Rows(List<ListenerRow> listeners, List<StoredLetterRow> letters) {}
 
     /** @param hideData whether payloads and the messages of exceptions are left out */
     public DurableView(DurableListeners listeners, TimeSource time, boolean hideData) {
         this.listeners = listeners;
-        this.time = time;
         this.hideData = hideData;
+        this.rows = new SharedQuery<>(this::query, new Rows(List.of(), List.of()), time, hideData, log);
     }
 
     /** {@return all listeners, and their oldest dead letters} Blocks for 2 s at most. */
     public DurableReport report() {
-        return runningQuery().join() ? latest : latest.withProblem(Words.noAnswerWithin(TIMEOUT));
+        SharedQuery.Reading<Rows> reading = rows.read();
+        return new DurableReport(
+                reading.value().listeners(), reading.value().letters(), reading.readAt(), reading.problem());
     }
 
     /** @param name of a topic or listener; null for all */
@@ -70,36 +58,12 @@ public final class DurableView {
                 all.problem());
     }
 
-    private CompletableFuture<Boolean> runningQuery() {
-        CompletableFuture<Boolean> inTime = new CompletableFuture<>();
-        synchronized (this) {
-            if (running != null) {
-                return running;
-            }
-            running = inTime;
-        }
-        thread.execute(() -> {
-            try {
-                latest = query();
-            } catch (RuntimeException failure) {
-                log.debug("The backlogs of durable listeners could not be read.", failure);
-                latest = latest.withProblem(Words.databaseFailure(failure, hideData));
-            } finally {
-                synchronized (this) {
-                    running = null;
-                }
-                inTime.complete(true);
-            }
-        });
-        return inTime.completeOnTimeout(false, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-    }
-
     /** Reads the dead letters by listener, so that many of one listener do not hide those of another. */
-    private DurableReport query() {
-        List<ListenerRow> rows =
+    private Rows query() {
+        List<ListenerRow> backlogs =
                 listeners.backlogs().stream().map(ListenerRow::of).toList();
         Stream<String> registered =
-                rows.stream().filter(row -> row.deadLetters() > 0).map(ListenerRow::listener);
+                backlogs.stream().filter(row -> row.deadLetters() > 0).map(ListenerRow::listener);
         // A retired listener has no backlog, so only its dead letters name it
         Stream<String> ofOldestLetters = listeners.deadLetters(null, LETTERS_SEARCHED_FOR_RETIRED).stream()
                 .map(StoredDeadLetter::listener);
@@ -110,6 +74,6 @@ public final class DurableView {
                 .map(letter -> StoredLetterRow.of(letter, hideData).shortened())
                 .sorted(Comparator.comparing(StoredLetterRow::at))
                 .toList();
-        return new DurableReport(rows, letters, Instant.EPOCH.plus(time.micros(), ChronoUnit.MICROS), null);
+        return new Rows(backlogs, letters);
     }
 }

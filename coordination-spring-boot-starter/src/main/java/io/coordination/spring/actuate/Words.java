@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 final class Words {
 
     static final int LONGEST_FAILURE = 256;
+    static final String HIDDEN = "(hidden)";
 
     private Words() {}
 
@@ -27,6 +28,12 @@ final class Words {
 
     static String shortened(String text) {
         return text.length() <= LONGEST_FAILURE ? text : text.substring(0, LONGEST_FAILURE - 1) + "…";
+    }
+
+    /** Leaves out the message of an exception that was stored as text. An exception may override {@code toString}, and then begin with data. */
+    static String exceptionClass(String error) {
+        String start = error.split(":", 2)[0];
+        return start.matches("[\\w$]+\\.[\\w$.]+") ? start : HIDDEN;
     }
 
     static String databaseFailure(Throwable failure, boolean hideData) {
