@@ -1,0 +1,66 @@
+package io.coordination.spring.metrics;
+
+import io.coordination.journal.DurableOperations;
+import io.coordination.journal.JournalStatus;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.function.ToDoubleFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The meters of durable operations. Recovery polls the database anyway, so a scrape reads only memory. */
+final class JournalMeters {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
+
+    private JournalMeters() {}
+
+    /** The meters appear when the first operation is registered, which may be later. */
+    static void bind(DurableOperations operations, MeterRegistry registry) {
+        Meters meters = new Meters(registry, "coordination.operation.durable.");
+        Object unused = operations
+                .whenInUse()
+                .thenRun(() -> register(operations, meters))
+                .exceptionally(failure -> {
+                    log.warn("The meters of durable operations could not be registered.", failure);
+                    return null;
+                });
+    }
+
+    private static void register(DurableOperations operations, Meters meters) {
+        meters.gauge(
+                "open",
+                "Durable operations that run or wait for their rollback",
+                operations,
+                current(JournalStatus::open));
+        meters.gauge(
+                "stuck", "Durable operations that could not be undone yet", operations, current(JournalStatus::stuck));
+        meters.gauge(
+                "unknown",
+                "Stuck operations that an instance could not read",
+                operations,
+                current(JournalStatus::unknown));
+        meters.counter(
+                "recovered",
+                "Operations that this instance has undone from the journal",
+                operations,
+                it -> it.status().recovered());
+        meters.counter(
+                "stored.results",
+                "Calls that got the result of an earlier one",
+                operations,
+                it -> it.status().storedResults());
+        meters.counter(
+                "refused",
+                "Calls and lock acquisitions that the journal has refused",
+                operations,
+                it -> it.status().refused());
+    }
+
+    /** An instance that has lost the database must not contradict the other instances for long. */
+    private static ToDoubleFunction<DurableOperations> current(ToDoubleFunction<JournalStatus> value) {
+        return operations -> {
+            JournalStatus status = operations.status();
+            return status.isCurrent() ? value.applyAsDouble(status) : Double.NaN;
+        };
+    }
+}

@@ -1,0 +1,73 @@
+package io.coordination.spring.metrics;
+
+import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.journal.DurableOperations;
+import io.coordination.journal.Journal;
+import io.coordination.journal.JournalContext;
+import io.coordination.journal.JournalSettings;
+import io.coordination.journal.ValueCodec;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.runtime.Workers;
+import io.coordination.test.VirtualTime;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+
+class JournalMetersTests {
+
+    private final VirtualTime time = new VirtualTime();
+    private final MeterRegistry registry = new SimpleMeterRegistry();
+
+    @Test
+    void gaugesHaveAValueOnlyForTwoMinutesAfterAnAnswerOfTheDatabase() {
+        try (ConfigurableApplicationContext beans = new SpringApplicationBuilder(Application.class)
+                        .web(WebApplicationType.NONE)
+                        .run();
+                DurableOperations operations = inVirtualTime(beans)) {
+            JournalMeters.bind(operations, registry);
+            Object unused =
+                    operations.define("charge", String.class, Void.class).register();
+            Gauge stuck = registry.get("coordination.operation.durable.stuck").gauge();
+            assertThat(stuck.value()).isNaN();
+
+            operations.startRecovery();
+            eventually(() -> assertThat(stuck.value()).isZero());
+            operations.stopRecovery();
+
+            time.advance(Duration.ofMinutes(2));
+            assertThat(stuck.value()).isZero();
+            time.advance(Duration.ofSeconds(1));
+            assertThat(stuck.value()).isNaN();
+        }
+    }
+
+    private DurableOperations inVirtualTime(ApplicationContext beans) {
+        Duration second = Duration.ofSeconds(1);
+        return new DurableOperations(new JournalContext(
+                new JournalSettings(Duration.ofSeconds(10), second, 1_024, 1, second, second),
+                () -> beans.getBean(Journal.class),
+                () -> beans.getBean(ValueCodec.class),
+                () -> beans.getBean(AtomicOperationExecutor.class),
+                () -> beans.getBean(DistributedLockManager.class),
+                List::of,
+                Workers.onDemand("recovery"),
+                time,
+                time));
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class Application {}
+}
