@@ -17,7 +17,7 @@ import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 
-/** Shows locks, operations, messages, states and elections of this instance, and the durable listeners of the application. Read-only. */
+/** Shows locks, operations, messages, states and elections of this instance, and the durable listeners and operations of the application. Read-only. */
 @Endpoint(id = "coordination", defaultAccess = Access.READ_ONLY)
 public final class CoordinationEndpoint {
 
@@ -33,8 +33,9 @@ public final class CoordinationEndpoint {
     private final @Nullable InstanceCoordinator coordinator;
     private final @Nullable StatesView states;
     private final @Nullable DurableView durable;
+    private final @Nullable JournalView journal;
 
-    /** An endpoint without durable listeners. */
+    /** An endpoint without durable listeners and durable operations. */
     public CoordinationEndpoint(
             CoordinationNode node,
             DistributedLockManager locks,
@@ -44,7 +45,7 @@ public final class CoordinationEndpoint {
             @Nullable MessagesView messages,
             @Nullable InstanceCoordinator coordinator,
             @Nullable StatesView states) {
-        this(node, locks, history, peers, operations, messages, coordinator, states, null);
+        this(node, locks, history, peers, operations, messages, coordinator, states, null, null);
     }
 
     public CoordinationEndpoint(
@@ -56,7 +57,8 @@ public final class CoordinationEndpoint {
             @Nullable MessagesView messages,
             @Nullable InstanceCoordinator coordinator,
             @Nullable StatesView states,
-            @Nullable DurableView durable) {
+            @Nullable DurableView durable,
+            @Nullable JournalView journal) {
         this.node = node;
         this.locks = locks;
         this.history = history;
@@ -66,6 +68,7 @@ public final class CoordinationEndpoint {
         this.coordinator = coordinator;
         this.states = states;
         this.durable = durable;
+        this.journal = journal;
     }
 
     /**
@@ -92,7 +95,8 @@ public final class CoordinationEndpoint {
                 states == null ? null : states.states(name, most),
                 states == null ? null : states.connections(name, most),
                 permits(name, most),
-                durable == null ? null : durable.report(name, most));
+                durable == null ? null : durable.report(name, most),
+                journal == null ? null : journal.report(name, most));
     }
 
     /** Checks the parameter {@code limit} of a request. */

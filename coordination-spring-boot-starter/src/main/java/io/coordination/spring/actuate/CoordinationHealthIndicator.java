@@ -128,7 +128,7 @@ public final class CoordinationHealthIndicator extends AbstractHealthIndicator {
         if (operations.failedRollbacks() > 0) {
             problems.add(
                     operations.failedRollbacks()
-                            + " rollbacks have failed since the start. The log of io.coordination.operation names them. Repeat them, or undo the work by hand.");
+                            + " rollbacks have failed since the start. The log of io.coordination.operation names them. Unless the operation is durable, repeat its rollback, or undo the work by hand.");
         }
         builder.withDetail("abandonedOperations", counts.abandoned())
                 .withDetail("failedRollbacks", operations.failedRollbacks());

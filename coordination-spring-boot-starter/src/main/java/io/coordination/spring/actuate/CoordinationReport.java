@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param elections absent without a coordinator, or with several
  * @param permits locks with several permits that this instance holds or waits for; absent if there is none
  * @param durable the listeners of durable topics in the whole application; absent without a durable topic
+ * @param durableOperations absent until a durable operation is registered
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record CoordinationReport(
@@ -45,9 +46,10 @@ public record CoordinationReport(
         @Nullable List<StateRow> states,
         @Nullable List<ConnectionRow> connections,
         @Nullable List<PermitsRow> permits,
-        @Nullable DurableReport durable) {
+        @Nullable DurableReport durable,
+        @Nullable JournalReport durableOperations) {
 
-    /** A report without permits and durable listeners. */
+    /** A report without permits, durable listeners and durable operations. */
     public CoordinationReport(
             String node,
             String scope,
@@ -76,6 +78,7 @@ public record CoordinationReport(
                 elections,
                 states,
                 connections,
+                null,
                 null,
                 null);
     }

@@ -2,10 +2,12 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.durable.DurableListeners;
 import io.coordination.election.InstanceCoordinator;
+import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.spring.actuate.CoordinationEndpoint;
 import io.coordination.spring.actuate.CoordinationNode;
 import io.coordination.spring.actuate.DurableView;
+import io.coordination.spring.actuate.JournalView;
 import io.coordination.spring.actuate.LockHistory;
 import io.coordination.spring.actuate.MessageHistory;
 import io.coordination.spring.actuate.MessagesView;
@@ -60,9 +62,12 @@ public final class CoordinationEndpointAutoConfiguration {
             ObjectProvider<InstanceCoordinator> coordinators,
             ObjectProvider<StatesView> states,
             ObjectProvider<DurableListeners> durable,
+            ObjectProvider<DurableOperations> durableOperations,
             TimeSource time,
             CoordinationProperties properties) {
         DurableListeners listeners = durable.getIfUnique();
+        DurableOperations journal = durableOperations.getIfUnique();
+        boolean hideData = properties.page().hideData();
         return new CoordinationEndpoint(
                 node,
                 locks,
@@ -72,8 +77,7 @@ public final class CoordinationEndpointAutoConfiguration {
                 messages.getIfAvailable(),
                 coordinators.getIfUnique(),
                 states.getIfAvailable(),
-                listeners == null
-                        ? null
-                        : new DurableView(listeners, time, properties.page().hideData()));
+                listeners == null ? null : new DurableView(listeners, time, hideData),
+                journal == null ? null : new JournalView(journal, time, hideData));
     }
 }

@@ -15,6 +15,7 @@ import io.coordination.spring.actuate.DeadLettersEndpoint;
 import io.coordination.spring.actuate.DurableOrders;
 import io.coordination.spring.actuate.LockReleaseEndpoint;
 import io.coordination.spring.actuate.Operator;
+import io.coordination.spring.actuate.StuckOperationsEndpoint;
 import io.coordination.spring.page.Snapshot.Action;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -29,6 +30,7 @@ import org.springframework.context.ApplicationContext;
  *
  * @param token only readers of the page know it, so another site cannot forge an order; null if actions are off
  * @param durable null without a durable topic
+ * @param stuck null if the application has excluded durable operations
  */
 record Actions(
         ApplicationContext beans,
@@ -36,7 +38,8 @@ record Actions(
         Timeline timeline,
         PageSettings settings,
         @Nullable String token,
-        @Nullable DurableOrders durable) {
+        @Nullable DurableOrders durable,
+        @Nullable StuckOperationsEndpoint stuck) {
     static final String HOW_TO_ENABLE =
             "Set coordination.page.actions=true. Access to the endpoint coordinationpage must be"
                     + " unrestricted: check management.endpoint.coordinationpage.access and management.endpoints.access.";
@@ -67,6 +70,12 @@ record Actions(
                         .giveAgain(action.target(), null, operator)
                         .outcome();
             case Action.UNDO_AGAIN -> undoAgain(Long.parseLong(action.target()));
+            case Action.RETRY_ROLLBACK ->
+                stuck == null ? UNKNOWN : stuck.retry(action.target(), operator).outcome();
+            case Action.RESOLVE ->
+                stuck == null
+                        ? UNKNOWN
+                        : stuck.resolve(action.target(), operator).outcome();
             default -> durable == null ? UNKNOWN : runDurable(action, durable, operator);
         };
     }

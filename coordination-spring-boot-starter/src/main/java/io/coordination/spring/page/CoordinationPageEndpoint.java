@@ -2,11 +2,15 @@ package io.coordination.spring.page;
 
 import io.coordination.channel.Channel;
 import io.coordination.durable.DurableListeners;
+import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.runtime.SecureNonces;
 import io.coordination.spring.actuate.DurableOrders;
 import io.coordination.spring.actuate.DurableView;
+import io.coordination.spring.actuate.JournalReport;
+import io.coordination.spring.actuate.JournalView;
 import io.coordination.spring.actuate.Operator;
+import io.coordination.spring.actuate.StuckOperationsEndpoint;
 import io.coordination.spring.page.Question.Answer;
 import io.coordination.spring.page.Snapshot.Action;
 import io.coordination.time.TimeSource;
@@ -46,6 +50,7 @@ public final class CoordinationPageEndpoint {
     private final Instances instances;
     private final @Nullable String token;
     private final @Nullable DurableView durable;
+    private final @Nullable JournalView journal;
 
     /** Answers other instances from now on, as far as the access to this endpoint permits. */
     public CoordinationPageEndpoint(
@@ -72,10 +77,17 @@ public final class CoordinationPageEndpoint {
                 ? null
                 : new DurableView(listeners, beans.getBean(TimeSource.class), settings.hideData());
         DurableOrders orders = listeners == null ? null : new DurableOrders(listeners, beans, settings.hideData());
+        DurableOperations operations =
+                beans.getBeanProvider(DurableOperations.class).getIfUnique();
+        journal = operations == null
+                ? null
+                : new JournalView(operations, beans.getBean(TimeSource.class), settings.hideData());
+        StuckOperationsEndpoint stuck =
+                operations == null ? null : new StuckOperationsEndpoint(operations, beans, settings.hideData());
         instances = new Instances(
                 access == Access.NONE ? null : channel,
                 own,
-                new Actions(beans, locks, timeline, settings, token, orders));
+                new Actions(beans, locks, timeline, settings, token, orders, stuck));
         if (channel != null) {
             Channel.Subscription unused = channel.watch(timeline::changed);
         }
@@ -102,7 +114,9 @@ public final class CoordinationPageEndpoint {
         }
         DurableSection section =
                 durable == null ? DurableSection.EMPTY : new DurableSection(durable.report(), node, token);
-        return Overview.of(node, nodes, answers, graph, section, settings);
+        JournalReport report = journal == null ? null : journal.report();
+        JournalSection operations = report == null ? null : new JournalSection(report, node, token);
+        return Overview.of(node, nodes, answers, graph, section, operations, settings);
     }
 
     private Map<String, Snapshot> look(Collection<String> nodes, Question question) {

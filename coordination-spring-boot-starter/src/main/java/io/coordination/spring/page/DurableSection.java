@@ -69,7 +69,7 @@ record DurableSection(
                         row.oldest().toMillis(),
                         row.deadLetters(),
                         row.instances(),
-                        offered(
+                        Action.offered(
                                 row.deadLetters() == 0 ? null : action(Action.REDELIVER_ALL, row.listener()),
                                 row.deadLetters() == 0 ? null : action(Action.DISCARD_ALL, row.listener()),
                                 retirement(row))));
@@ -84,7 +84,7 @@ record DurableSection(
                         it.message(),
                         it.failure(),
                         it.at().toString(),
-                        offered(
+                        Action.offered(
                                 isRetired(it) ? null : action(Action.REDELIVER, it.id(), it.subscriber()),
                                 action(Action.DISCARD, it.id(), it.subscriber()))));
     }
@@ -96,12 +96,12 @@ record DurableSection(
 
     private Stream<Problem> database() {
         return Stream.ofNullable(report.problem())
-                .map(problem -> new Problem(
-                        "durable " + node,
-                        node + " cannot read the backlogs and dead letters of durable listeners.",
-                        "Check the database. Until it answers, the page shows what " + node + " has read last.",
-                        Map.of("Failure", problem, "Last read", Objects.toString(report.readAt(), "never")),
-                        null));
+                .map(failure -> Problem.unreadable(
+                        "durable",
+                        node,
+                        "the backlogs and dead letters of durable listeners",
+                        failure,
+                        report.readAt()));
     }
 
     private Stream<Problem> backlogs() {
@@ -193,9 +193,5 @@ record DurableSection(
 
     private @Nullable Action action(String action, String... target) {
         return Action.of(action, node, String.join(Action.SEPARATOR, target), token);
-    }
-
-    private static List<Action> offered(@Nullable Action... actions) {
-        return Stream.of(actions).flatMap(Stream::ofNullable).toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.coordination.spring.page;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coordination.discovery.Discovery;
 import io.coordination.spring.page.Snapshot.Event;
 import io.coordination.spring.page.Snapshot.Letter;
@@ -20,7 +21,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
-/** The JSON of the page: all instances together. */
+/**
+ * The JSON of the page: all instances together.
+ *
+ * @param durableOperations absent if the instance that shows the page has none
+ */
 record Overview(
         String askedAt,
         List<Problem> problems,
@@ -33,12 +38,25 @@ record Overview(
         List<Letter> deadLetters,
         List<Event> timeline,
         List<DurableSection.Listener> durableListeners,
-        List<DurableSection.StoredLetter> storedDeadLetters)
+        List<DurableSection.StoredLetter> storedDeadLetters,
+        @JsonInclude(JsonInclude.Include.NON_NULL) JournalSection.@Nullable Rows durableOperations)
         implements OperationResponseBody {
     private static final int MOST = 50;
 
-    /** @param links only those that are down, or go through the store */
-    record Instance(String node, boolean answers, String version, int held, int waiting, List<Link> links) {}
+    /**
+     * @param links only those that are down, or go through the store
+     * @param recovered absent if it has no durable operation
+     */
+    record Instance(
+            String node,
+            boolean answers,
+            String version,
+            int held,
+            int waiting,
+            List<Link> links,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Long recovered) {}
 
     static Overview of(
             String self,
@@ -46,6 +64,7 @@ record Overview(
             Map<String, Snapshot> answers,
             WaitGraph graph,
             DurableSection durable,
+            @Nullable JournalSection journal,
             PageSettings settings) {
         Collection<Snapshot> all = answers.values();
         Set<String> known = new TreeSet<>(nodes);
@@ -56,6 +75,7 @@ record Overview(
                 Stream.of(
                                 known.stream().flatMap(node -> unreachable(node, answers)),
                                 graph.problems().stream(),
+                                Stream.ofNullable(journal).flatMap(JournalSection::problems),
                                 durable.problems(),
                                 all(all, Snapshot::problems).filter(problem -> told.add(problem.id())))
                         .flatMap(problems -> problems)
@@ -77,7 +97,8 @@ record Overview(
                         .limit(MOST)
                         .toList(),
                 durable.listeners().limit(MOST).toList(),
-                durable.letters().limit(MOST).toList());
+                durable.letters().limit(MOST).toList(),
+                journal == null ? null : journal.rows());
     }
 
     private static List<Snapshot.Permits> permits(Collection<Snapshot> all, PageSettings settings) {
@@ -99,8 +120,8 @@ record Overview(
 
     private static Instance instance(String node, @Nullable Snapshot its) {
         return its == null
-                ? new Instance(node, false, "", 0, 0, List.of())
-                : new Instance(node, true, its.version(), its.held(), its.waiting(), its.links());
+                ? new Instance(node, false, "", 0, 0, List.of(), null)
+                : new Instance(node, true, its.version(), its.held(), its.waiting(), its.links(), its.recovered());
     }
 
     private static Stream<Problem> unreachable(String node, Map<String, Snapshot> answers) {

@@ -24,6 +24,11 @@ final class Phrases {
         return seconds < 7_200 ? seconds / 60 + " min" : seconds / 3_600 + " h";
     }
 
+    /** The id of an annotated operation begins with its name. */
+    static String operation(String name, String id) {
+        return id.startsWith(name + ":") || id.startsWith(name + "#") ? id : name + " " + id;
+    }
+
     /** Begins where the thread entered the JDK: its inner frames would push those of the application out of view. */
     static List<String> stack(StackTraceElement[] frames) {
         long inJdk = Arrays.stream(frames)

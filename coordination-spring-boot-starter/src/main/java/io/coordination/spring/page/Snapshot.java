@@ -1,8 +1,11 @@
 package io.coordination.spring.page;
 
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param links only those that are down, or go through the store
  * @param permits null from release 0.2
  * @param problems that the instance can tell by itself
+ * @param recovered how many operations it has undone from the journal; null if it has no durable operation
  */
 record Snapshot(
         String node,
@@ -27,7 +31,8 @@ record Snapshot(
         List<State> states,
         List<Letter> deadLetters,
         List<Event> timeline,
-        List<Problem> problems) {
+        List<Problem> problems,
+        @Nullable Long recovered) {
 
     /** For a page without actions. It must not pass on the tokens of other instances. */
     Snapshot withoutActions() {
@@ -49,7 +54,8 @@ record Snapshot(
                 timeline,
                 problems.stream()
                         .map(it -> new Problem(it.id, it.sentence, it.remedy, it.details, null))
-                        .toList());
+                        .toList(),
+                recovered);
     }
 
     /** @param unreachable whether the node has stayed registered without a link; null from release 0.2 */
@@ -133,7 +139,19 @@ record Snapshot(
             String sentence,
             String remedy,
             Map<String, String> details,
-            @Nullable Action action) {}
+            @Nullable Action action) {
+
+        /** The instance that shows the page gets no answer from the database. */
+        static Problem unreadable(
+                String section, String node, String subject, String failure, @Nullable Instant readAt) {
+            return new Problem(
+                    section + " " + node,
+                    node + " cannot read " + subject + ".",
+                    "Check the database. Until it answers, the page shows what " + node + " has read last.",
+                    Map.of("Failure", failure, "Last read", Objects.toString(readAt, "never")),
+                    null);
+        }
+    }
 
     /** The arguments of {@link CoordinationPageEndpoint#act}. */
     record Action(String action, String node, String target, String token) {
@@ -146,12 +164,18 @@ record Snapshot(
         static final String DISCARD = "discard";
         static final String DISCARD_ALL = "discard-all";
         static final String RETIRE = "retire";
+        static final String RETRY_ROLLBACK = "retry-rollback";
+        static final String RESOLVE = "resolve";
 
         /** Stands in a target between the id of a dead letter, or a topic, and the listener. */
         static final String SEPARATOR = "\n";
 
         static @Nullable Action of(String action, String node, String target, @Nullable String token) {
             return token == null ? null : new Action(action, node, target, token);
+        }
+
+        static List<Action> offered(@Nullable Action... actions) {
+            return Stream.of(actions).flatMap(Stream::ofNullable).toList();
         }
     }
 }

@@ -9,6 +9,7 @@ import io.coordination.discovery.Discovery;
 import io.coordination.election.GroupStatus;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.election.Phase;
+import io.coordination.journal.DurableOperations;
 import io.coordination.lock.LockStatus;
 import io.coordination.lock.PermitStatus;
 import io.coordination.lock.Resource;
@@ -84,7 +85,12 @@ record SnapshotReader(
                 Stream.of(store(), permitLimits(), withoutLeader(), retries(), deadLetters(letters), rollbacks())
                         .flatMap(problems -> problems)
                         .limit(most)
-                        .toList());
+                        .toList(),
+                each(DurableOperations.class)
+                        .filter(DurableOperations::isInUse)
+                        .map(operations -> operations.status().recovered())
+                        .findFirst()
+                        .orElse(null));
     }
 
     private <T> Stream<T> each(Class<T> type) {

@@ -110,8 +110,16 @@ public final class Timeline implements LockObserver, ElectionObserver, MessageOb
 
     @Override
     public void rolledBack(RollbackReport report) {
-        if (report.failure() != null) {
-            add("A rollback of " + report.name() + " failed.");
+        if (report.failure() == null) {
+            if (report.recoveredFrom() != null) {
+                add(Phrases.operation(report.name(), settings.shown(report.id()))
+                        + " was undone from the journal. It had begun on " + report.recoveredFrom() + ".");
+            }
+            return;
+        }
+        add("A rollback of " + report.name() + " failed.");
+        // The journal repeats a durable one, and lists it only until it has succeeded
+        if (!report.isDurable()) {
             long number = rollbacks.incrementAndGet();
             failedRollbacks.put(number, report);
             failedRollbacks.headMap(number - MOST, true).clear();

@@ -12,6 +12,8 @@ const DURABLE_ACTIONS = {
   discard: ['Discard', 'This dead letter is deleted, and the listener never handles its message. This cannot be undone.'],
   'discard-all': ['Discard all', 'All stored dead letters of the listener are deleted, also those that the page does not show. This cannot be undone.'],
   retire: ['Retire', 'The backlog of the listener is deleted, and no further messages are kept for it. This cannot be undone.'],
+  'retry-rollback': ['Retry now', 'An instance runs the rollback now. Do not retry one that was done by hand.'],
+  resolve: ['Mark as resolved', 'The rollback will not run, so undo the work by hand. The id and the locks of the operation are free again. This cannot be undone.'],
 };
 const byId = (id) => document.getElementById(id);
 let timer;
@@ -117,6 +119,13 @@ function instance({ node, answers, version, held, waiting, links }) {
   return [node, state, ...(answers ? [version, held, waiting, ways || 'all direct'] : ['', '', '', ''])];
 }
 
+/** The last column appears only if an instance has durable operations. */
+function instances(all) {
+  const headings = ['Instance', 'State', 'Version', 'Locks', 'Waiters', 'Links'];
+  if (all.every((it) => it.recovered == null)) return table(headings, all.map(instance));
+  return table([...headings, 'Recovered operations'], all.map((it) => [...instance(it), it.recovered]));
+}
+
 const buttons = (actions, subject) => element('span', {}, ...actions.map((action) => button(action, subject)));
 const marked = (text, isBad) => element('span', { className: isBad ? 'bad' : '' }, text);
 
@@ -129,17 +138,28 @@ function durableListener({ topic, listener, oncePerApplication, messages, millis
 const storedDeadLetter = ({ message, topic, subscriber, node, at, failure, actions }) =>
   [message, topic, subscriber, node, new Date(at).toLocaleString(), failure, buttons(actions, `${message} for ${subscriber}.`)];
 
+const stuckOperation = ({ operation, node, startedAt, tries, nextTry, problem, actions }) =>
+  [operation, `${new Date(startedAt).toLocaleString()} on ${node}`, tries, nextTry, element('span', { className: 'long' }, problem),
+    buttons(actions, `${operation}.`)];
+
+const durableOperations = ({ now, stuck }) => [
+  element('p', { className: 'quiet' }, now ? `On all instances: ${now.open} open, ${now.stuck} of them stuck.` : 'No current numbers.'),
+  ...table(['Operation', 'Began', 'Tries', 'Next try', 'Problem', 'Actions'], stuck.map(stuckOperation)),
+];
+
 function draw(all) {
   const count = all.problems.length;
   verdict(count === 1 ? '1 problem' : `${count || 'No'} problems`, count ? 'bad' : 'good');
   byId('seen').textContent = `Seen from ${all.askedAt} at ${new Date().toLocaleTimeString()}`;
   update(byId('problems'), all.problems.map(problem));
+  byId('journal').hidden = !all.durableOperations;
   Object.entries({
-    instances: table(['Instance', 'State', 'Version', 'Locks', 'Waiters', 'Links'], all.instances.map(instance)),
+    instances: instances(all.instances),
     locks: all.locks.map(lock),
     permits: table(['Lock', 'In use', 'Waiters'], all.permits.map((it) => [`${it.name} ${it.key}`.trim(), `${it.held} of ${it.permits}`, it.waiting])),
     leaders: table(['Group', 'Leader', 'Term', 'For', 'Action'], all.leaders.map((it) => [it.group, it.node, it.term, time(it.millis), button(it.action, `${it.group}.`)])),
     operations: table(['Operation', 'Key', 'Instance', 'State', 'For', 'Thread'], all.operations.map((it) => [it.name, it.key, it.node, it.state, time(it.millis), it.thread])),
+    durableOperations: all.durableOperations ? durableOperations(all.durableOperations) : [],
     states: table(['Name', 'Instance', 'State', 'Version'], all.states.map((it) => [it.name, it.node, it.state, it.version])),
     durableListeners: table(['Listener', 'Topic', 'Runs', 'Instances', 'Backlog', 'Oldest', 'Dead letters', 'Actions'], all.durableListeners.map(durableListener)),
     storedDeadLetters: table(['Message', 'Topic', 'Listener', 'Instance', 'Failed', 'Failure', 'Actions'], all.storedDeadLetters.map(storedDeadLetter)),

@@ -12,6 +12,7 @@ import io.coordination.lock.Resource;
 import io.coordination.sample.Trio;
 import io.coordination.shop.Shop;
 import io.coordination.shop.Shop.Payments;
+import io.coordination.shop.Tickets;
 import io.coordination.spring.autoconfigure.DeadlockDetectionAutoConfiguration;
 import io.coordination.test.network.Wires;
 import java.io.IOException;
@@ -259,6 +260,37 @@ class IncidentTests {
         }
     }
 
+    @Test
+    void stuckRollbacksOfAnInstanceThatHasGone() throws IOException {
+        assertThat(browser.findElement(By.id("journal")).isDisplayed()).isFalse();
+        Payments.BANK_IS_DOWN.set(true);
+        try (ConfigurableApplicationContext worker = startWithRefunds("worker", Shop.class, Tickets.class)) {
+            for (String order : List.of("<img src=x>", "order-2")) {
+                assertThatThrownBy(() -> worker.getBean(Tickets.class).sell(order))
+                        .hasMessage("No paper");
+            }
+        }
+        try (ConfigurableApplicationContext web = startWithRefunds("web", Shop.class, Tickets.class)) {
+            browser.get("http://127.0.0.1:" + web.getEnvironment().getProperty("local.server.port")
+                    + "/actuator/coordinationpage");
+            awaitText("problems", "^sell:<img src=x> is stuck.*The bank refuses <img src=x>");
+            awaitText("durableOperations", "2 open, 2 of them stuck");
+            assertThat(browser.findElements(By.tagName("img"))).isEmpty();
+            picture("page-stuck");
+            act("durableOperations td:last-child button +");
+            assertThat(browser.findElement(By.id("consequence")).getDomProperty("textContent"))
+                    .startsWith("sell:<img src=x>. The rollback will not run");
+            awaitText("verdict", "1 problem");
+            Payments.BANK_IS_DOWN.set(false);
+            act("problems");
+            awaitText("verdict", "No problems");
+            awaitText("timeline", "web .* sell:order-2 was undone from the journal. It had begun on worker.");
+            awaitText("instances", "(?s)Recovered operations.*web answers .* 1");
+            assertThat(Payments.DONE).containsExactly("refunded order-2");
+            browser.get("about:blank");
+        }
+    }
+
     /** Another application than the three instances, so that it can lose its only listener. */
     private static ConfigurableApplicationContext startWithRefunds(String node, Class<?>... sources) {
         return new SpringApplicationBuilder(sources)
@@ -272,6 +304,7 @@ class IncidentTests {
                         "coordination.node-id=" + node,
                         "coordination.peers.direct=false",
                         "coordination.page.actions=true",
+                        "coordination.operations.durable.retry-backoff=15m",
                         "coordination.messages.topics.refunds.publish=durable")
                 .run();
     }

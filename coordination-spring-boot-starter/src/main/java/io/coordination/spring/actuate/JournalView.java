@@ -1,0 +1,61 @@
+package io.coordination.spring.actuate;
+
+import io.coordination.journal.DurableOperations;
+import io.coordination.journal.JournalStatus;
+import io.coordination.spring.actuate.JournalReport.StuckRow;
+import io.coordination.time.TimeSource;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reports durable operations. Safe for any thread. */
+public final class JournalView {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
+
+    /** Each one costs a query. */
+    private static final int MAX_STUCK = 50;
+
+    private final DurableOperations operations;
+    private final SharedQuery<List<StuckRow>> stuck;
+
+    /** @param hideData whether the ids of operations and the messages of exceptions are left out */
+    public JournalView(DurableOperations operations, TimeSource time, boolean hideData) {
+        this.operations = operations;
+        this.stuck = new SharedQuery<>(
+                () -> operations.stuck(MAX_STUCK).stream()
+                        .map(operation -> StuckRow.of(operation, hideData).shortened())
+                        .toList(),
+                List.of(),
+                time,
+                hideData,
+                log);
+    }
+
+    /** {@return the numbers, and the oldest stuck operations; null if no durable operation is registered} Blocks for 2 s at most. */
+    public @Nullable JournalReport report() {
+        return report(null, MAX_STUCK);
+    }
+
+    /** @param name of an operation or of one of its steps; null for all */
+    @Nullable
+    JournalReport report(@Nullable String name, int maximum) {
+        if (!operations.isInUse()) {
+            return null;
+        }
+        SharedQuery.Reading<List<StuckRow>> reading = stuck.read();
+        JournalStatus status = operations.status();
+        return new JournalReport(
+                status.isCurrent() ? new JournalReport.Now(status.open(), status.stuck(), status.unknown()) : null,
+                new JournalReport.Totals(status.recovered(), status.storedResults(), status.refused()),
+                reading.value().stream()
+                        .filter(row -> name == null
+                                || row.name().equals(name)
+                                || row.steps().contains(name))
+                        .limit(maximum)
+                        .toList(),
+                reading.readAt(),
+                reading.problem());
+    }
+}

@@ -1,0 +1,128 @@
+package io.coordination.spring.actuate;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.coordination.journal.DurableOperations;
+import io.coordination.runtime.SanitizingLogger;
+import io.coordination.spring.actuate.JournalReport.StuckRow;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.context.ApplicationEventPublisher;
+
+/**
+ * Lists, retries and resolves the stuck durable operations of all instances, by order of an operator. A caller waits for 8 s at most, and the order then
+ * goes on in the background. Each change is logged and published as an audit event of type {@value #RETRY_AUDIT_TYPE} or
+ * {@value #RESOLVE_AUDIT_TYPE}. A failure of the database becomes the outcome. Safe for any thread.
+ */
+@Endpoint(id = "stuckoperations", defaultAccess = Access.NONE)
+public final class StuckOperationsEndpoint {
+
+    static final String RETRY_AUDIT_TYPE = "STUCK_OPERATION_RETRIED";
+    static final String RESOLVE_AUDIT_TYPE = "STUCK_OPERATION_RESOLVED";
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.operation");
+
+    private static final String NOT_IN_USE =
+            "This instance has no durable operation, so it does not read the journal. Ask an instance that has one.";
+
+    private final DurableOperations operations;
+    private final ApplicationEventPublisher events;
+    private final boolean hideData;
+    private final DatabaseCalls calls;
+
+    /** @param hideData whether the ids of operations and the messages of exceptions are left out */
+    public StuckOperationsEndpoint(DurableOperations operations, ApplicationEventPublisher events, boolean hideData) {
+        this.operations = operations;
+        this.events = events;
+        this.hideData = hideData;
+        this.calls = new DatabaseCalls(hideData, log);
+    }
+
+    /**
+     * Stuck operations, or the reason why they cannot be listed.
+     *
+     * @param stuck the oldest first; absent if there is a problem
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record StuckOperations(
+            @Nullable List<StuckRow> stuck, @Nullable String problem) {}
+
+    /**
+     * The result of an order.
+     *
+     * @param done false also if the order is still running
+     */
+    public record Result(boolean done, String outcome) {}
+
+    /** @param limit 1 to 1,000; null for 100 */
+    @ReadOperation
+    public StuckOperations list(@Nullable Integer limit) {
+        int maximum = CoordinationEndpoint.rows(limit);
+        if (!operations.isInUse()) {
+            return new StuckOperations(null, NOT_IN_USE);
+        }
+        return calls.read(
+                () -> new StuckOperations(
+                        operations.stuck(maximum).stream()
+                                .map(operation -> StuckRow.of(operation, hideData))
+                                .toList(),
+                        null),
+                problem -> new StuckOperations(null, problem));
+    }
+
+    /**
+     * Makes the next try of the rollback due, and does not wait for it.
+     *
+     * @param id of a row of the list
+     */
+    @WriteOperation
+    public Result retry(String id, SecurityContext security) {
+        Operator operator = Operator.of(security);
+        return order(() -> {
+            if (!operations.retry(id)) {
+                return new Result(
+                        false, "No stuck operation has this id, or it has just changed. Read the list again.");
+            }
+            audit(id, "retried", RETRY_AUDIT_TYPE, operator);
+            return new Result(true, "The rollback is due now. The operation leaves the list when it is undone.");
+        });
+    }
+
+    /**
+     * Closes an operation without its rollback.
+     *
+     * @param id of a row of the list
+     */
+    @DeleteOperation
+    public Result resolve(String id, SecurityContext security) {
+        Operator operator = Operator.of(security);
+        return order(() -> {
+            if (!operations.resolve(id)) {
+                return new Result(
+                        false,
+                        "No stuck operation has this id, or a transaction of its instance is still open. Read the list again.");
+            }
+            audit(id, "marked as resolved", RESOLVE_AUDIT_TYPE, operator);
+            return new Result(true, "The operation is marked as resolved. Its rollback will not run.");
+        });
+    }
+
+    private Result order(Supplier<Result> order) {
+        return operations.isInUse()
+                ? calls.change(order, problem -> new Result(false, problem))
+                : new Result(false, NOT_IN_USE);
+    }
+
+    private void audit(String id, String verb, String type, Operator operator) {
+        log.warn("The stuck operation {} was {} by order of {}.", id, verb, operator.name());
+        operator.audit(events, type, Map.of("id", id));
+    }
+}

@@ -1,0 +1,118 @@
+package io.coordination.spring.page;
+
+import io.coordination.spring.actuate.JournalReport;
+import io.coordination.spring.actuate.JournalReport.StuckRow;
+import io.coordination.spring.page.Snapshot.Action;
+import io.coordination.spring.page.Snapshot.Problem;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows and problems of durable operations. They are the same on all instances, so only the instance that shows the page reads them.
+ *
+ * @param node this instance, which also carries out the actions
+ * @param token null if actions are off
+ */
+record JournalSection(
+        JournalReport report, String node, @Nullable String token) {
+
+    private static final int MAX_PROBLEMS = 16;
+
+    /** @param now null while this instance has no current numbers */
+    record Rows(JournalReport.@Nullable Now now, List<Stuck> stuck) {}
+
+    /**
+     * @param operation its name and its id
+     * @param node the instance that began the operation
+     * @param nextTry in words
+     */
+    record Stuck(
+            String id,
+            String operation,
+            String node,
+            String startedAt,
+            int tries,
+            String nextTry,
+            String problem,
+            List<Action> actions) {}
+
+    Rows rows() {
+        return new Rows(
+                report.now(),
+                report.stuck().stream()
+                        .map(row -> new Stuck(
+                                row.id(),
+                                Phrases.operation(row.name(), row.operationId()),
+                                row.node(),
+                                row.startedAt().toString(),
+                                row.tries(),
+                                nextTry(row),
+                                row.problem(),
+                                Action.offered(retry(row), Action.of(Action.RESOLVE, node, row.id(), token))))
+                        .toList());
+    }
+
+    Stream<Problem> problems() {
+        Stream<Problem> database = Stream.ofNullable(report.problem())
+                .map(failure -> Problem.unreadable(
+                        "journal", node, "the journal of durable operations", failure, report.readAt()));
+        return Stream.of(
+                        database,
+                        total(),
+                        report.stuck().stream().limit(MAX_PROBLEMS).map(this::problem))
+                .flatMap(problems -> problems);
+    }
+
+    /** Without this, the list of problems would hide how many there are. */
+    private Stream<Problem> total() {
+        int listed = report.stuck().size();
+        if (listed <= MAX_PROBLEMS) {
+            return Stream.empty();
+        }
+        JournalReport.Now now = report.now();
+        return Stream.of(new Problem(
+                "stuck operations",
+                (now == null || now.stuck() < listed ? "At least " + listed : String.valueOf(now.stuck()))
+                        + " durable operations are stuck. The oldest " + MAX_PROBLEMS + " follow.",
+                "Look for a common cause, such as a service that their rollbacks call.",
+                Map.of(),
+                null));
+    }
+
+    private Problem problem(StuckRow row) {
+        Map<String, String> details = new LinkedHashMap<>();
+        details.put("Began", row.startedAt() + " on " + row.node());
+        details.put("To undo", String.join(", ", row.steps()));
+        details.put("Tries", String.valueOf(row.tries()));
+        details.put("Next try", nextTry(row));
+        details.put("Id for orders", row.id());
+        return new Problem(
+                "stuck " + row.id(),
+                Phrases.operation(row.name(), row.operationId()) + " is stuck. " + row.problem(),
+                (row.unknown()
+                                ? "An instance that can read it undoes it, so this may end with a rolling update."
+                                : "Correct the cause, then retry the rollback.")
+                        + " Or undo the work by hand, and mark the operation as resolved below.",
+                details,
+                retry(row));
+    }
+
+    private static String nextTry(StuckRow row) {
+        Duration pause = row.nextTryIn();
+        if (row.unknown()) {
+            return "when an instance can read it";
+        } else if (pause == null) {
+            return "only by order";
+        }
+        return pause.isZero() ? "now" : "in " + Phrases.time(pause.toMillis());
+    }
+
+    /** All instances keep reading an unknown operation, so a retry would change nothing. */
+    private @Nullable Action retry(StuckRow row) {
+        return row.unknown() ? null : Action.of(Action.RETRY_ROLLBACK, node, row.id(), token);
+    }
+}

@@ -1,0 +1,348 @@
+package io.coordination.spring.actuate;
+
+import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coordination.journal.DurableOperation;
+import io.coordination.journal.DurableOperationException;
+import io.coordination.journal.DurableOperations;
+import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.operation.OperationBody;
+import io.coordination.test.network.Wire;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.springframework.boot.actuate.audit.AuditEvent;
+import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
+import tools.jackson.databind.JsonNode;
+
+/** An operator looks after durable operations whose rollback fails. Only an order starts a further try, as the backoff is an hour. */
+@Timeout(180)
+class StuckOperationsOverHttpTests {
+
+    private static final String[] ALLOW_ORDERS = {
+        "--coordination.page.actions=true", "--management.endpoint.stuckoperations.access=unrestricted"
+    };
+    private static final String CARD = "card 4111";
+    private static final String METERS = "coordination.operation.durable.";
+
+    private static EmbeddedPostgres database;
+
+    private final String application = "shop-" + UUID.randomUUID();
+    private final Wire wire = new Wire(0, database.getPort());
+    private final Deque<ConfigurableApplicationContext> running = new ArrayDeque<>();
+    private final List<String> refunded = new CopyOnWriteArrayList<>();
+    private volatile boolean isBankDown = true;
+    private ConfigurableApplicationContext web;
+
+    @BeforeAll
+    static void startDatabase() throws IOException {
+        database = EmbeddedPostgres.start();
+    }
+
+    @AfterAll
+    static void stopDatabase() throws IOException {
+        database.close();
+    }
+
+    @AfterEach
+    void stopAll() {
+        wire.heal();
+        running.forEach(ConfigurableApplicationContext::close);
+        wire.close();
+    }
+
+    @Test
+    void anotherInstanceShowsAndRetriesAStuckRollback() throws Exception {
+        try (ConfigurableApplicationContext worker = start("worker")) {
+            register(worker, "charge").fail("order-7");
+        }
+        web = start("web", ALLOW_ORDERS);
+        register(web, "charge");
+
+        eventually(() -> {
+            assertThat(gauges()).containsExactly(1.0, 1.0, 0.0);
+            assertThat(get("coordination").at("/durableOperations/now/stuck").asInt())
+                    .isOne();
+            assertThat(sentences())
+                    .containsExactly("charge order-7 is stuck. The rollback of \"charge\" has failed:"
+                            + " java.lang.IllegalStateException: The bank keeps a secret");
+        });
+        JsonNode row = get("coordination?name=charge").at("/durableOperations/stuck/0");
+        assertThat(row.path("operationId").asString()).isEqualTo("order-7");
+        assertThat(row.path("node").asString()).isEqualTo("worker");
+        assertThat(row.path("steps").toString()).isEqualTo("[\"charge\"]");
+        assertThat(get("coordination?name=other").at("/durableOperations/stuck"))
+                .isEmpty();
+        for (String endpoint : List.of("coordination", "coordinationpage", "stuckoperations")) {
+            assertThat(get(endpoint).toString()).contains("order-7").doesNotContain(CARD);
+        }
+
+        assertThat(retry(row.path("id").asString()).path("done").asBoolean()).isTrue();
+        eventually(() -> {
+            JsonNode again = page().at("/durableOperations/stuck/0");
+            assertThat(again.path("tries").asInt()).isEqualTo(2);
+            assertThat(again.path("nextTry").asString()).startsWith("in ");
+        });
+        assertThat(get("health/coordination").path("status").asString()).isEqualTo("UP");
+        isBankDown = false;
+        assertThat(act(page().at("/durableOperations/stuck/0/actions/0"))).startsWith("The rollback is due now.");
+
+        eventually(() -> {
+            assertThat(gauges()).containsExactly(0.0, 0.0, 0.0);
+            assertThat(count("recovered")).isOne();
+            assertThat(sentences()).isEmpty();
+            assertThat(page().path("instances").findValuesAsString("recovered")).containsExactly("1");
+        });
+        assertThat(refunded).containsExactly(CARD);
+        assertThat(page().path("timeline").findValuesAsString("text"))
+                .contains("charge order-7 was undone from the journal. It had begun on worker.");
+        assertThat(audited())
+                .containsExactly("STUCK_OPERATION_RETRIED", "COORDINATION_ACTION", "STUCK_OPERATION_RETRIED");
+    }
+
+    @Test
+    void aResolvedOperationFreesItsIdWithoutItsRollback() throws Exception {
+        web = start("web", ALLOW_ORDERS);
+        Payments payments = register(web, "charge");
+        payments.fail("order-7");
+        isBankDown = false;
+        eventually(() -> assertThat(page().path("problems").findValuesAsString("id"))
+                .singleElement()
+                .asString()
+                .startsWith("stuck "));
+        assertThatThrownBy(() -> payments.run("order-7", context -> "paid"))
+                .isInstanceOf(DurableOperationException.class);
+        String id = get("stuckoperations").at("/stuck/0/id").asString();
+
+        assertThat(send("DELETE", "stuckoperations").statusCode()).isEqualTo(400);
+        assertThat(send("GET", "stuckoperations?limit=0").statusCode()).isEqualTo(400);
+        assertThat(resolve("order-7").path("outcome").asString()).startsWith("No stuck operation has this id");
+        assertThat(act(page().at("/durableOperations/stuck/0/actions/1"))).endsWith("Its rollback will not run.");
+        assertThat(resolve(id).path("done").asBoolean()).isFalse();
+        assertThat(retry(id).path("done").asBoolean()).isFalse();
+
+        assertThat(payments.run("order-7", context -> "paid")).isEqualTo("paid");
+        assertThat(payments.run("order-7", context -> "paid twice")).isEqualTo("paid");
+        eventually(() -> assertThat(sentences()).isEmpty());
+        assertThat(refunded).isEmpty();
+        assertThat(List.of(count("recovered"), count("stored.results"), count("refused")))
+                .containsExactly(0.0, 1.0, 1.0);
+        assertThat(audited()).containsExactly("COORDINATION_ACTION", "STUCK_OPERATION_RESOLVED");
+    }
+
+    @Test
+    void anUnknownOperationCanOnlyBeResolved() throws Exception {
+        try (ConfigurableApplicationContext old = start("old")) {
+            register(old, "pay").fail("order-7");
+        }
+        web = start("web", ALLOW_ORDERS);
+        register(web, "charge");
+        String id = get("stuckoperations").at("/stuck/0/id").asString();
+
+        retry(id);
+
+        eventually(() -> {
+            assertThat(gauges()).containsExactly(1.0, 1.0, 1.0);
+            assertThat(sentences()).singleElement().asString().contains("no rollback for the operation \"pay\"");
+            assertThat(page().at("/durableOperations/stuck/0/actions").findValuesAsString("action"))
+                    .containsExactly("resolve");
+        });
+        assertThat(resolve(id).path("done").asBoolean()).isTrue();
+        eventually(() -> assertThat(gauges()).containsExactly(0.0, 0.0, 0.0));
+    }
+
+    @Test
+    void nothingAppearsUntilAnOperationIsRegistered() throws Exception {
+        web = start("web", ALLOW_ORDERS);
+
+        assertThat(meters().getMeters())
+                .noneMatch(meter -> meter.getId().getName().startsWith(METERS));
+        assertThat(get("coordination").has("durableOperations")).isFalse();
+        assertThat(page().toString()).doesNotContain("durableOperations", "recovered");
+        assertThat(get("stuckoperations").path("problem").asString())
+                .startsWith("This instance has no durable operation");
+        assertThat(retry("0".repeat(32)).path("outcome").asString())
+                .startsWith("This instance has no durable operation");
+        assertThat(web.getBeanFactory().containsSingleton("coordinationJournal"))
+                .isFalse();
+
+        register(web, "charge");
+
+        eventually(() -> assertThat(gauges()).containsExactly(0.0, 0.0, 0.0));
+        assertThat(page().has("durableOperations")).isTrue();
+    }
+
+    @Test
+    void manyStuckOperationsAreCountedWithoutTheirDataAndOrdersAreOffByDefault() throws Exception {
+        web = start("web", "--coordination.page.hide-data=true", "--logging.level.io.coordination=off");
+        Payments payments = register(web, "charge");
+
+        IntStream.range(0, 52).forEach(number -> payments.fail("secret-" + number));
+
+        eventually(() -> assertThat(sentences())
+                .hasSize(17)
+                .startsWith("52 durable operations are stuck. The oldest 16 follow."));
+        assertThat(page().at("/durableOperations/stuck")).hasSize(50);
+        eventually(() -> assertThat(get("coordination?limit=3").at("/durableOperations/stuck"))
+                .hasSize(3));
+        for (JsonNode shown : List.of(page(), get("coordination").path("durableOperations"))) {
+            assertThat(shown.toString()).contains("IllegalStateException").doesNotContain("secret");
+        }
+        assertThat(page().findValues("actions")).isNotEmpty().allMatch(JsonNode::isEmpty);
+        assertThat(send("GET", "stuckoperations").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void thePreviousListIsShownWhileTheDatabaseIsSilent() throws Exception {
+        web = start("web", "--management.endpoint.stuckoperations.access=read-only");
+        register(web, "charge").fail("order-7");
+        eventually(() -> {
+            assertThat(get("coordination").at("/durableOperations/stuck")).hasSize(1);
+            assertThat(sentences()).singleElement().asString().startsWith("charge order-7 is stuck.");
+            assertThat(gauges()).containsExactly(1.0, 1.0, 0.0);
+        });
+        assertThat(send("DELETE", "stuckoperations?id=1").statusCode()).isEqualTo(405);
+
+        wire.silence(true, true);
+
+        JsonNode section = get("coordination").path("durableOperations");
+        assertThat(section.path("problem").asString()).startsWith("The database");
+        assertThat(section.path("stuck")).hasSize(1);
+        assertThat(sentences()).hasSize(2).contains("web cannot read the journal of durable operations.");
+        assertThat(gauges()).containsExactly(1.0, 1.0, 0.0);
+
+        wire.heal();
+        eventually(() -> assertThat(sentences()).hasSize(1));
+    }
+
+    private ConfigurableApplicationContext start(String node, String... arguments) {
+        running.push(new SpringApplicationBuilder(Application.class)
+                .properties(
+                        "server.port=0",
+                        "spring.application.name=" + application,
+                        "spring.datasource.url=jdbc:postgresql://localhost:" + wire.port() + "/postgres?user=postgres",
+                        "coordination.jdbc.initialize-schema=always",
+                        "coordination.node-id=" + node,
+                        "coordination.operations.durable.retry-backoff=1h",
+                        "coordination.operations.durable.maximum-retry-backoff=1h",
+                        "management.endpoint.health.show-details=always",
+                        "management.endpoints.web.exposure.include=*")
+                .run(arguments));
+        return running.element();
+    }
+
+    private Payments register(ConfigurableApplicationContext instance, String name) {
+        DurableOperation<String, String> operation = instance.getBean(DurableOperations.class)
+                .define(name, String.class, String.class)
+                .rollback((card, context) -> {
+                    if (isBankDown) {
+                        throw new IllegalStateException("The bank keeps a secret");
+                    }
+                    refunded.add(card);
+                })
+                .register();
+        return new Payments(instance.getBean(AtomicOperationExecutor.class), operation);
+    }
+
+    private record Payments(AtomicOperationExecutor executor, DurableOperation<String, String> operation) {
+
+        String run(String id, OperationBody<String> body) throws InterruptedException {
+            return executor.execute(
+                    operation.of(CARD, body).withId(id).withOptions(options -> options.withRollbackAttempts(1)));
+        }
+
+        void fail(String id) {
+            assertThatThrownBy(() -> run(id, context -> {
+                        throw new IllegalStateException("No ticket");
+                    }))
+                    .hasStackTraceContaining("No ticket");
+        }
+    }
+
+    private JsonNode page() throws Exception {
+        return get("coordinationpage");
+    }
+
+    private List<String> sentences() throws Exception {
+        return page().path("problems").findValuesAsString("sentence");
+    }
+
+    private String act(JsonNode action) throws Exception {
+        return EndpointRequest.post(port(), "coordinationpage", action.toString())
+                .path("outcome")
+                .asString();
+    }
+
+    private JsonNode retry(String id) throws Exception {
+        return EndpointRequest.post(port(), "stuckoperations", "{\"id\": \"" + id + "\"}");
+    }
+
+    private JsonNode resolve(String id) throws Exception {
+        return EndpointRequest.json(send("DELETE", "stuckoperations?id=" + id));
+    }
+
+    private JsonNode get(String endpoint) throws Exception {
+        return EndpointRequest.json(send("GET", endpoint));
+    }
+
+    private HttpResponse<String> send(String method, String endpoint) throws Exception {
+        return EndpointRequest.send(port(), method, endpoint, "");
+    }
+
+    private int port() {
+        return web.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
+    }
+
+    private MeterRegistry meters() {
+        return web.getBean(MeterRegistry.class);
+    }
+
+    /** Open, stuck and unknown. */
+    private List<Double> gauges() {
+        return Stream.of("open", "stuck", "unknown")
+                .map(name -> meters().get(METERS + name).gauge().value())
+                .toList();
+    }
+
+    private double count(String name) {
+        return meters().get(METERS + name).functionCounter().count();
+    }
+
+    private List<String> audited() {
+        return web.getBean(Application.class).audited.stream()
+                .map(AuditEvent::getType)
+                .toList();
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class Application {
+
+        private final List<AuditEvent> audited = new CopyOnWriteArrayList<>();
+
+        @EventListener
+        void audit(AuditApplicationEvent event) {
+            audited.add(event.getAuditEvent());
+        }
+    }
+}
