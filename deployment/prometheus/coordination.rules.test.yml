@@ -227,6 +227,76 @@ tests:
         eval_time: 17m
         exp_samples: []
 
+  - name: a durable rollback succeeds at a later try, and another stays stuck beyond a restart until it is resolved
+    interval: 15s
+    input_series:
+      - series: 'coordination_operation_durable_stuck{job="shop", instance="shop-0"}'
+        values: '0x3 1x11 0x23 1x11 stale'
+      - series: 'coordination_operation_durable_unknown{job="shop", instance="shop-0"}'
+        values: '0x51 stale'
+      - series: 'coordination_operation_durable_stuck{job="shop", instance="shop-1"}'
+        values: '0x3 1x11 0x23 1x59 0x20'
+      - series: 'coordination_operation_durable_unknown{job="shop", instance="shop-1"}'
+        values: '0x120'
+      # This one cannot reach the database
+      - series: 'coordination_operation_durable_stuck{job="shop", instance="shop-2"}'
+        values: '_x76 NaN+0x44'
+      - series: 'coordination_operation_durable_unknown{job="shop", instance="shop-2"}'
+        values: '_x76 NaN+0x44'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 3m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 7m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 14m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 16m
+        exp_samples:
+          - labels: 'ALERTS{alertname="CoordinationRollbackStuck", alertstate="firing", severity="critical", job="shop"}'
+            value: 1
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 24m
+        exp_samples:
+          - labels: 'ALERTS{alertname="CoordinationRollbackStuck", alertstate="firing", severity="critical", job="shop"}'
+            value: 1
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 27m
+        exp_samples: []
+
+  - name: an operation is unknown during a rolling update, and another stays unknown after the next one
+    interval: 15s
+    input_series:
+      - series: 'coordination_operation_durable_stuck{job="shop", instance="shop-old"}'
+        values: '0x3 1x39 stale'
+      - series: 'coordination_operation_durable_unknown{job="shop", instance="shop-old"}'
+        values: '0x3 1x39 stale'
+      - series: 'coordination_operation_durable_stuck{job="shop", instance="shop-new"}'
+        values: '_x40 1x3 0x35 1x79 0x20'
+      - series: 'coordination_operation_durable_unknown{job="shop", instance="shop-new"}'
+        values: '_x40 1x3 0x35 1x79 0x20'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 10m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 17m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 34m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 36m
+        exp_samples:
+          - labels: 'ALERTS{alertname="CoordinationOperationUnknown", alertstate="firing", severity="warning", job="shop"}'
+            value: 1
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 42m
+        exp_samples: []
+
   - name: a dead letter is stored, outlasts the instance that failed, and is redelivered
     interval: 15s
     input_series:

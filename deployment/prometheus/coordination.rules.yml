@@ -97,9 +97,35 @@ groups:
         annotations:
           summary: 'An operation "{{ $labels.name }}" of {{ $labels.job }} failed, and what it had done was not undone'
           description: >-
-            Nothing tries again. The log of the instance, and the history in the section "operations" of /actuator/coordination, have its id and
-            the failure. Correct the cause, then repeat the rollback on /actuator/coordinationpage, or undo it by hand.
+            The log of the instance has its id and the failure. Correct the cause. The rollback of a durable operation is then repeated
+            automatically. Repeat any other on /actuator/coordinationpage, or undo the work by hand.
           runbook: docs/operating.md#coordinationrollbackfailed
+
+      - alert: CoordinationRollbackStuck
+        # All instances report the same figures. Unknown operations count as stuck, and have the next alert.
+        expr: max by (job) (coordination_operation_durable_stuck - coordination_operation_durable_unknown) > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $value }} durable operations of {{ $labels.job }} could not be undone, and block their ids and locks'
+          description: >-
+            /actuator/coordinationpage shows each one with its problem. Correct the cause, then retry the rollback. Or undo the work by hand,
+            and mark the operation as resolved.
+          runbook: docs/operating.md#coordinationrollbackstuck
+
+      - alert: CoordinationOperationUnknown
+        # In a rolling update, an old instance may see an operation that only a new one can undo.
+        expr: max by (job) (coordination_operation_durable_unknown) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $value }} durable operations of {{ $labels.job }} wait for their rollback, and no running instance can read them'
+          description: >-
+            /actuator/coordinationpage names them. Start a version that has their rollback, or add their names to formerNames. Or undo the
+            work by hand, and mark them as resolved.
+          runbook: docs/operating.md#coordinationoperationunknown
 
   - name: coordination-messages
     rules:

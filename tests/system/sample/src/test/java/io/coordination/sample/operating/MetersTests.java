@@ -7,6 +7,7 @@ import io.coordination.sample.BoxOfficeTest;
 import io.coordination.sample.Trio;
 import io.coordination.sample.show.Shows;
 import io.coordination.shop.Shop;
+import io.coordination.shop.Tickets;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
 import java.util.List;
@@ -67,7 +68,7 @@ class MetersTests {
 
     /** The box office has no durable topic, and its instances are listed. */
     private static ConfigurableApplicationContext startCopyWithADurableTopic() {
-        return new SpringApplicationBuilder(Shop.class)
+        return new SpringApplicationBuilder(Shop.class, Tickets.class)
                 .web(WebApplicationType.NONE)
                 .properties(
                         "spring.config.name=shop",
