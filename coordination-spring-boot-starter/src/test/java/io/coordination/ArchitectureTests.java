@@ -82,6 +82,8 @@ class ArchitectureTests {
             io.coordination.spring.actuate.DurableReport
             io.coordination.spring.actuate.DurableView
             io.coordination.spring.actuate.ElectionRow
+            io.coordination.spring.actuate.JournalReport
+            io.coordination.spring.actuate.JournalView
             io.coordination.spring.actuate.LockHistory
             io.coordination.spring.actuate.LockReleaseEndpoint
             io.coordination.spring.actuate.MessageHistory
@@ -97,6 +99,7 @@ class ArchitectureTests {
             io.coordination.spring.actuate.RetireListenerEndpoint
             io.coordination.spring.actuate.StateRow
             io.coordination.spring.actuate.StatesView
+            io.coordination.spring.actuate.StuckOperationsEndpoint
             io.coordination.spring.adapter.CoordinationLockProvider
             io.coordination.spring.adapter.CoordinationLockRegistry
             io.coordination.spring.adapter.SideBySide
@@ -132,6 +135,7 @@ class ArchitectureTests {
             io.coordination.spring.autoconfigure.RedisLocksAutoConfiguration
             io.coordination.spring.autoconfigure.RetireListenerEndpointAutoConfiguration
             io.coordination.spring.autoconfigure.SharedStatesAutoConfiguration
+            io.coordination.spring.autoconfigure.StuckOperationsEndpointAutoConfiguration
             io.coordination.spring.event.LeaderChanged
             io.coordination.spring.event.LeadershipGranted
             io.coordination.spring.event.LeadershipRevoked

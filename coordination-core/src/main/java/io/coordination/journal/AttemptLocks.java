@@ -1,7 +1,5 @@
 package io.coordination.journal;
 
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseState;
@@ -12,6 +10,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The locks of a running attempt: those of its operations, and the innermost one around each. All stay held until the attempt has ended, as their next

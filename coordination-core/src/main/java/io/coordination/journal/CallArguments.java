@@ -3,6 +3,7 @@ package io.coordination.journal;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+
 /**
  * The arguments of one call, as they were before its body.
  *

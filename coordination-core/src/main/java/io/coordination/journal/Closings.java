@@ -44,7 +44,7 @@ final class Closings {
         this.context = context;
         this.owner = owner;
         this.lateSteps = new LateSteps(context, owner);
-this.recoverNow = recoverNow;
+        this.recoverNow = recoverNow;
         this.writing = context.task("The cleanup of durable operations", this::writeSuccesses);
         this.retrying = context.task("The end of a durable operation", this::retry);
     }
@@ -96,7 +96,9 @@ this.recoverNow = recoverNow;
             owner.release(attempt.rootId(), release.aborts(), attempt.problem());
         }
         owner.leave(attempt.id);
-        if (closing instanceof Attempt.Closing.Repeat repeat && !repeat.steps().isEmpty() && !lateSteps.write(attempt, repeat.steps())) {
+        if (closing instanceof Attempt.Closing.Repeat repeat
+                && !repeat.steps().isEmpty()
+                && !lateSteps.write(attempt, repeat.steps())) {
             failed.add(() -> closeNow(attempt, null));
             retrying.requestAfter(context.settings().pollInterval());
             return;

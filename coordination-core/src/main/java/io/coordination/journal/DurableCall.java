@@ -194,7 +194,8 @@ final class DurableCall implements Journaled {
             } catch (RuntimeException failure) {
                 throw new DurableOperationException(
                         DurableOperationException.Reason.JOURNAL_UNAVAILABLE,
-                        "The rollback of " + call.id() + " waits for the journal. It runs as soon as that confirms that the operation has not succeeded.",
+                        "The rollback of " + call.id()
+                                + " waits for the journal. It runs as soon as that confirms that the operation has not succeeded.",
                         failure);
             }
             if (!attempt.ask(state -> state.mayUndo(id))) {
@@ -220,7 +221,11 @@ final class DurableCall implements Journaled {
                 given.lease(),
                 intent().attemptId());
         RollbackWatch watch = new RollbackWatch(
-                parts.context(), intent(), attempt().locks.with(given.lease()), problem -> parts.owner().reportHanging(attempt().rootId(), parts.owner().running(), problem));
+                parts.context(),
+                intent(),
+                attempt().locks.with(given.lease()),
+                problem -> parts.owner()
+                        .reportHanging(attempt().rootId(), parts.owner().running(), problem));
         try {
             attempt().locks.runUnder(() -> {
                 rollback.undo(context);

@@ -73,7 +73,11 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
 
         @Override
         public boolean mayJoin(OperationInterceptor.Factory other) {
-            return other instanceof Calls calls && calls.arguments.fingerprint().get().equals(arguments.fingerprint().get());
+            return other instanceof Calls calls
+                    && calls.arguments
+                            .fingerprint()
+                            .get()
+                            .equals(arguments.fingerprint().get());
         }
 
         @Override

@@ -1,12 +1,12 @@
 package io.coordination.journal;
 
-import java.util.function.Consumer;
 import io.coordination.lock.Resource;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
+
 /**
  * Has steps undone once more that ran on after their attempt was taken over. It writes them as a new attempt, which takes their operation ids again. If
  * a later call has one, a rollback that does not go by the attempt id would undo that call, and is left out.

@@ -1,13 +1,12 @@
 package io.coordination.journal;
 
 import io.coordination.runtime.SanitizingLogger;
-import org.slf4j.Logger;
-import java.util.List;
 import io.coordination.runtime.SecureNonces;
 import io.coordination.runtime.SerialTask;
 import io.coordination.time.Moment;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
 
 /** This process as the owner of attempts: its lease, and the attempts that it runs or undoes now. Safe for any thread. */
 final class Owner {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Watches a running rollback until it is closed. It reports the time-out, and ends a wait in a circle: callers that wait for the rollback's lock within
  * their transactions can hold all connections, of which the rollback needs one.
@@ -34,7 +35,8 @@ final class RollbackWatch implements AutoCloseable {
         this.leases = leases;
         this.timeout = context.after(
                 step.rollbackTimeout(),
-                () -> timedOut.accept("The rollback of \"" + step.name() + "\" has not ended within " + step.rollbackTimeout() + "."));
+                () -> timedOut.accept("The rollback of \"" + step.name() + "\" has not ended within "
+                        + step.rollbackTimeout() + "."));
         this.check = leases.isEmpty() ? null : context.after(REFUSES_AFTER, this::freeConnections);
     }
 

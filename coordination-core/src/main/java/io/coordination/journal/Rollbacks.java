@@ -28,7 +28,7 @@ record Rollbacks(JournalContext context, Definitions definitions) {
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
     /** A step that this instance can undo. */
-    record Readable(
+    record Undoable(
             StoredStep step,
             DurableRollback<List<@Nullable Object>> rollback,
             List<@Nullable Object> arguments,
@@ -45,15 +45,15 @@ record Rollbacks(JournalContext context, Definitions definitions) {
     }
 
     /** Reads the steps that are to be undone, in that order. */
-    List<Readable> read(StoredAttempt attempt) throws UnreadableException {
-        List<Readable> steps = new ArrayList<>();
+    List<Undoable> read(StoredAttempt attempt) throws UnreadableException {
+        List<Undoable> steps = new ArrayList<>();
         for (StoredStep step : attempt.unkept()) {
             steps.add(read(step));
         }
         return steps;
     }
 
-    private Readable read(StoredStep step) throws UnreadableException {
+    private Undoable read(StoredStep step) throws UnreadableException {
         String name = step.intent().name();
         Definition definition = definitions.find(name);
         DurableRollback<List<@Nullable Object>> rollback = definition == null ? null : definition.rollback();
@@ -65,7 +65,7 @@ record Rollbacks(JournalContext context, Definitions definitions) {
         }
         End end = step.end();
         try {
-            return new Readable(
+            return new Undoable(
                     step,
                     rollback,
                     definition.readArguments(step.intent().arguments()),
@@ -84,9 +84,9 @@ record Rollbacks(JournalContext context, Definitions definitions) {
      *
      * @param timedOut learns of the time-out, on another thread
      */
-    String run(Readable readable, Map<Resource, Lease> held, int tries, Consumer<String> timedOut) {
-        Intent intent = readable.step().intent();
-        RollbackContext given = contextOf(readable, held, tries);
+    String run(Undoable undoable, Map<Resource, Lease> held, int tries, Consumer<String> timedOut) {
+        Intent intent = undoable.step().intent();
+        RollbackContext given = contextOf(undoable, held, tries);
         long began = context.time().nanos();
         RunningBody running = new RunningBody();
         AtomicBoolean isLate = new AtomicBoolean();
@@ -99,7 +99,7 @@ record Rollbacks(JournalContext context, Definitions definitions) {
         Throwable failure = null;
         try {
             runUnder(leases, () -> {
-                readable.rollback().undo(readable.arguments(), given);
+                undoable.rollback().undo(undoable.arguments(), given);
                 return given;
             });
         } catch (Exception | Error failed) {
@@ -118,13 +118,13 @@ record Rollbacks(JournalContext context, Definitions definitions) {
                 failure,
                 null,
                 true,
-                readable.step().nodeId());
+                undoable.step().nodeId());
         new Observers<>(context.observers().get()).tell(observer -> observer.rolledBack(report));
         return failure == null ? "" : problem(intent.name(), failure);
     }
 
-    private static RollbackContext contextOf(Readable readable, Map<Resource, Lease> held, int tries) {
-        StoredStep step = readable.step();
+    private static RollbackContext contextOf(Undoable undoable, Map<Resource, Lease> held, int tries) {
+        StoredStep step = undoable.step();
         Intent intent = step.intent();
         End end = step.end();
         boolean hasReturned = end != null && (end.isSuccess() || !end.result().isEmpty());
@@ -137,7 +137,7 @@ record Rollbacks(JournalContext context, Definitions definitions) {
                         DurableOperationException.Reason.ABORTED,
                         "The instance " + step.nodeId() + " has left the operation " + intent.operationId() + " open.",
                         null),
-                readable.result(),
+                undoable.result(),
                 tries,
                 intent.locks().isEmpty()
                         ? held.values().stream().findFirst().orElse(null)

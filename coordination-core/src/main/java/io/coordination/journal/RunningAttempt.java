@@ -25,7 +25,7 @@ final class RunningAttempt {
 
     private final Journal journal;
     private final Owner owner;
-private final boolean keepsAbortsLong;
+    private final boolean keepsAbortsLong;
     private final String operationId;
     private final Attempt state;
     private final AtomicInteger positions = new AtomicInteger();
@@ -45,7 +45,7 @@ private final boolean keepsAbortsLong;
     RunningAttempt(JournalContext context, Owner owner, Definitions definitions, String operationId) {
         this.journal = context.journal().get();
         this.owner = owner;
-this.keepsAbortsLong = context.settings().retention().compareTo(LONGEST_PAUSE) >= 0;
+        this.keepsAbortsLong = context.settings().retention().compareTo(LONGEST_PAUSE) >= 0;
         this.operationId = operationId;
         this.id = owner.newAttempt();
         this.state = new Attempt(id);
@@ -82,7 +82,7 @@ this.keepsAbortsLong = context.settings().retention().compareTo(LONGEST_PAUSE) >
         if (intent.isRoot()) {
             leaseMark = owner.holdLease();
         }
-        
+
         tell(attempt -> attempt.writes(intent));
         String holder = journal.begin(intent, owner.id);
         if (!holder.equals(intent.id())) {
@@ -172,7 +172,7 @@ this.keepsAbortsLong = context.settings().retention().compareTo(LONGEST_PAUSE) >
     /** Commits the verdict on its own. It may be repeated until the attempt is decided. */
     void succeed(End success) {
         readRootAfterPause();
-Object unused = ask(attempt -> attempt.sends(success, Attempt.Verdict.UNANSWERED));
+        Object unused = ask(attempt -> attempt.sends(success, Attempt.Verdict.UNANSWERED));
         End verdict = ask(Attempt::isDecided) ? null : journal.end(success);
         if (verdict != null && owner.isUnbroken(leaseMark)) {
             tell(attempt -> attempt.decided(verdict.isSuccess()));

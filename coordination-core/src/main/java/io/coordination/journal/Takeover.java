@@ -169,7 +169,7 @@ final class Takeover {
     private String claimAndUndo(StoredAttempt attempt, Progress seen, Map<Resource, Lease> held) {
         Journal journal = context.journal().get();
         String rootId = attempt.root().id();
-        List<Rollbacks.Readable> steps;
+        List<Rollbacks.Undoable> steps;
         try {
             steps = rollbacks.read(attempt);
         } catch (Rollbacks.UnreadableException unreadable) {
@@ -186,7 +186,7 @@ final class Takeover {
             return BUSY;
         }
         String problem = "";
-        for (Rollbacks.Readable step : steps) {
+        for (Rollbacks.Undoable step : steps) {
             if (!owner.isUnbroken(leaseMark) && !isClaimed(rootId, claim)) {
                 return BUSY;
             }

@@ -40,8 +40,11 @@ record LockStatuses(TimeSource time, List<Stripe> all, Function<Resource, Stripe
                 Duration held = Duration.ofNanos(Math.max(0, now - grant.grantedAt.nanos()));
                 found.add(new Acquisition(grant.waiter.holder, grant.waiter.thread, true, held));
             }
-            return found.addAll(
-                    lock.waiters.callers().limit(maximum - found.size()).map(waiting).toList());
+            return found.addAll(lock.waiters
+                    .callers()
+                    .limit(maximum - found.size())
+                    .map(waiting)
+                    .toList());
         });
         found.addAll(permits.callers(resource).stream()
                 .limit(maximum - found.size())

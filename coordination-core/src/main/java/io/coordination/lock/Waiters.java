@@ -1,11 +1,11 @@
 package io.coordination.lock;
 
-import java.util.stream.Stream;
 import io.coordination.time.Moment;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The local waiters for one resource, in the order in which they came. */
 final class Waiters {

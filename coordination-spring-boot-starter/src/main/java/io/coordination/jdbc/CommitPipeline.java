@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
 /**
  * Sends a last statement together with the commit of a transaction on PostgreSQL. That saves a round trip, and a paused process cannot stop between the
  * two. It works only with Spring's own manager for JDBC, which does nothing between its last listener and the commit. Others, such as that of JPA, write
@@ -46,7 +47,9 @@ final class CommitPipeline implements TransactionExecutionListener {
 
     /** Null unless the manager is the plain one of this data source. */
     static @Nullable CommitPipeline attachTo(@Nullable PlatformTransactionManager manager, DataSource dataSource) {
-        if (!(manager instanceof JdbcTransactionManager plain) || plain.getClass() != JdbcTransactionManager.class || plain.getDataSource() != dataSource) {
+        if (!(manager instanceof JdbcTransactionManager plain)
+                || plain.getClass() != JdbcTransactionManager.class
+                || plain.getDataSource() != dataSource) {
             return null;
         }
         CommitPipeline pipeline = new CommitPipeline(plain);
@@ -72,10 +75,11 @@ final class CommitPipeline implements TransactionExecutionListener {
             return false;
         }
         // If the statement fails, the server skips the commit. After the commit, the manager's own sends nothing.
-        current.commit = () -> around.accept(() -> transaction.runInside(jdbc -> jdbc.execute(statement.text() + "; commit", (PreparedStatement both) -> {
-            new ArgumentPreparedStatementSetter(statement.values()).setValues(both);
-            return both.execute();
-        })));
+        current.commit = () -> around.accept(() ->
+                transaction.runInside(jdbc -> jdbc.execute(statement.text() + "; commit", (PreparedStatement both) -> {
+                    new ArgumentPreparedStatementSetter(statement.values()).setValues(both);
+                    return both.execute();
+                })));
         return true;
     }
 

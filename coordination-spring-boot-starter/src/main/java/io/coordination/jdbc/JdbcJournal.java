@@ -1,7 +1,5 @@
 package io.coordination.jdbc;
 
-import java.util.function.Predicate;
-import org.springframework.transaction.PlatformTransactionManager;
 import io.coordination.jdbc.ConnectionPool.Purpose;
 import io.coordination.jdbc.Dialect.Commit;
 import io.coordination.journal.Change;
@@ -20,9 +18,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
+import org.springframework.transaction.PlatformTransactionManager;
 
 /**
  * The journal of durable operations, in the database of the application's transactions. It uses up to three connections of its own, so that a full
@@ -41,8 +41,8 @@ public final class JdbcJournal implements Journal, AutoCloseable {
     private final DedicatedConnections connections;
     private final CallersTransaction transaction;
     private final @Nullable CommitPipeline pipeline;
-private final Predicate<DataSource> hasConnections;
-private final JournalTables tables;
+    private final Predicate<DataSource> hasConnections;
+    private final JournalTables tables;
     private final JournalInserts inserts;
     private final JournalChanges changes;
     private final JournalQueries queries;
@@ -66,9 +66,15 @@ private final JournalTables tables;
      * @param hasConnections tells whether the data source can give a connection at once; true if that is unknown
      * @param transactions gets a listener if its commits can carry a verdict; null if the application has no single manager
      */
-    public JdbcJournal(DataSource dataSource, Predicate<DataSource> hasConnections, @Nullable PlatformTransactionManager transactions, JournalTable table, String nodeId, JournalSettings settings) {
+    public JdbcJournal(
+            DataSource dataSource,
+            Predicate<DataSource> hasConnections,
+            @Nullable PlatformTransactionManager transactions,
+            JournalTable table,
+            String nodeId,
+            JournalSettings settings) {
         this.hasConnections = hasConnections;
-pipeline = CommitPipeline.attachTo(transactions, dataSource);
+        pipeline = CommitPipeline.attachTo(transactions, dataSource);
         connections = DedicatedConnections.forOperations(dataSource, table);
         transaction = new CallersTransaction(dataSource);
         tables = new JournalTables(table, nodeId, connections);

@@ -125,7 +125,9 @@ record JournalInserts(JournalTables tables) {
 
     /** Fails if the step has an end. */
     Sql insertOf(End end) {
-        return new Sql("insert into " + endTable() + " values (?, ?, ?, ?)", JournalRows.ofEnd(end).toArray());
+        return new Sql(
+                "insert into " + endTable() + " values (?, ?, ?, ?)",
+                JournalRows.ofEnd(end).toArray());
     }
 
     private String endTable() {

@@ -1,12 +1,12 @@
 package io.coordination.jdbc;
 
 import io.coordination.jdbc.Dialect.Commit;
-import java.util.function.Consumer;
-import org.springframework.dao.DataAccessException;
 import io.coordination.journal.End;
 import io.coordination.journal.Journal;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -18,22 +18,24 @@ final class JournalTransaction implements Journal.Transaction, TransactionSynchr
     private final CallersTransaction transaction;
     private final JournalInserts inserts;
     private final @Nullable CommitPipeline pipeline;
-private final boolean canWrite;
+    private final boolean canWrite;
     private final Outcome outcome = Outcome.watch();
     private Runnable check = () -> {};
     private volatile boolean isOver;
 
-    private JournalTransaction(CallersTransaction transaction, JournalInserts inserts, @Nullable CommitPipeline pipeline) {
+    private JournalTransaction(
+            CallersTransaction transaction, JournalInserts inserts, @Nullable CommitPipeline pipeline) {
         this.transaction = transaction;
         this.inserts = inserts;
-this.pipeline = pipeline;
+        this.pipeline = pipeline;
         this.canWrite = !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
                 && !isRouted(transaction.dataSource())
                 && transaction.isActive();
     }
 
     /** Null if the thread has none. */
-    static @Nullable JournalTransaction current(CallersTransaction transaction, JournalInserts inserts, @Nullable CommitPipeline pipeline) {
+    static @Nullable JournalTransaction current(
+            CallersTransaction transaction, JournalInserts inserts, @Nullable CommitPipeline pipeline) {
         if (!transaction.isAnyActive()) {
             return null;
         }
@@ -60,18 +62,19 @@ this.pipeline = pipeline;
 
     @Override
     public boolean endWithCommit(End end, Consumer<Commit> sent) {
-        return pipeline != null && pipeline.sendWithCommit(transaction, inserts.insertOf(end), commit -> {
-            Commit answer = Commit.UNANSWERED;
-            try {
-                commit.run();
-                answer = Commit.CONFIRMED;
-            } catch (DataAccessException failure) {
-                answer = SqlErrors.isAnswer(failure) ? Commit.REFUSED : Commit.UNANSWERED;
-                throw failure;
-            } finally {
-                sent.accept(answer);
-            }
-        });
+        return pipeline != null
+                && pipeline.sendWithCommit(transaction, inserts.insertOf(end), commit -> {
+                    Commit answer = Commit.UNANSWERED;
+                    try {
+                        commit.run();
+                        answer = Commit.CONFIRMED;
+                    } catch (DataAccessException failure) {
+                        answer = SqlErrors.isAnswer(failure) ? Commit.REFUSED : Commit.UNANSWERED;
+                        throw failure;
+                    } finally {
+                        sent.accept(answer);
+                    }
+                });
     }
 
     @Override

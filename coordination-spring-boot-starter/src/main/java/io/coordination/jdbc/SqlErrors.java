@@ -45,7 +45,9 @@ final class SqlErrors {
 
     /** Whether the database has answered, and so has ended the statement. Otherwise it may still run. */
     static boolean isAnswer(Exception failure) {
-        return isOfTheStatement(failure) || state(failure).startsWith("25") || state(failure).startsWith("P0");
+        return isOfTheStatement(failure)
+                || state(failure).startsWith("25")
+                || state(failure).startsWith("P0");
     }
 
     /** Whether a table is missing, or the user may not use it. */

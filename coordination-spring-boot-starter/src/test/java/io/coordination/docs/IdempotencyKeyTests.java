@@ -1,11 +1,21 @@
 package io.coordination.docs;
 
+import static io.coordination.journal.DurableOperationException.Reason.OTHER_ARGUMENTS;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.coordination.annotation.AtomicOperation;
+import io.coordination.docs.Surroundings.Order;
+import io.coordination.docs.Surroundings.Receipt;
 import io.coordination.journal.DurableOperationException;
 import io.coordination.operation.OperationRejectedException;
+import jakarta.servlet.Filter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.security.Principal;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -15,21 +25,13 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.http.ProblemDetail;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RestController;
-import static org.assertj.core.api.Assertions.assertThat;
-import static io.coordination.journal.DurableOperationException.Reason.OTHER_ARGUMENTS;
-import io.coordination.docs.Surroundings.Order;
-import io.coordination.docs.Surroundings.Receipt;
-import jakarta.servlet.Filter;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletRequestWrapper;
-import java.security.Principal;
-import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestBody;
-import org.springframework.http.ProblemDetail;
-import java.net.http.HttpRequest;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RestController;
+
 /** The example of the manual for an {@code Idempotency-Key} header. */
 class IdempotencyKeyTests {
 
@@ -68,23 +70,24 @@ class IdempotencyKeyTests {
             this.checkout = checkout;
         }
 
-@PostMapping("/orders")
-Receipt order(@RequestHeader("Idempotency-Key") UUID key, @RequestBody Order order, Principal user) {
-    return checkout.charge(user.getName() + "/" + key, order); // has id = "#key" and durable = true
-}
+        @PostMapping("/orders")
+        Receipt order(@RequestHeader("Idempotency-Key") UUID key, @RequestBody Order order, Principal user) {
+            return checkout.charge(user.getName() + "/" + key, order); // has id = "#key" and durable = true
+        }
 
-@ExceptionHandler({OperationRejectedException.class, DurableOperationException.class})
-ProblemDetail refused(RuntimeException refusal) {
-    boolean isReused = refusal instanceof DurableOperationException e && e.reason() == OTHER_ARGUMENTS;
-    return ProblemDetail.forStatus(isReused ? 422 : 409);
-}
+        @ExceptionHandler({OperationRejectedException.class, DurableOperationException.class})
+        ProblemDetail refused(RuntimeException refusal) {
+            boolean isReused = refusal instanceof DurableOperationException e && e.reason() == OTHER_ARGUMENTS;
+            return ProblemDetail.forStatus(isReused ? 422 : 409);
+        }
     }
 
     @Test
     void aRepeatedRequestGetsTheFirstAnswerUnlessItsBodyOrUserDiffers() throws Exception {
         try (ConfigurableApplicationContext application = new SpringApplicationBuilder(Application.class)
                 .run("--server.address=127.0.0.1", "--server.port=0", "--coordination.store=local")) {
-            URI orders = URI.create("http://127.0.0.1:" + application.getEnvironment().getProperty("local.server.port") + "/orders");
+            URI orders = URI.create(
+                    "http://127.0.0.1:" + application.getEnvironment().getProperty("local.server.port") + "/orders");
             assertThat(post(orders, "a", 1).body()).isEqualTo("{\"order\":1}");
             assertThat(post(orders, "a", 1).body()).isEqualTo("{\"order\":1}");
             assertThat(post(orders, "a", 2).statusCode()).isEqualTo(422);

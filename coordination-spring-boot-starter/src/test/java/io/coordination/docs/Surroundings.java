@@ -1,10 +1,10 @@
 package io.coordination.docs;
 
-import io.coordination.journal.DurableOperations;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.connection.ConnectionStateSynchronizer;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.jdbc.JdbcFencingGuard;
+import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.FencingToken;
 import io.coordination.operation.AtomicOperationExecutor;

@@ -42,5 +42,4 @@ public record DurableOperationProperties(
     int size() {
         return (int) Math.max(0, Math.min(Integer.MAX_VALUE, maximumSize.toBytes()));
     }
-
 }

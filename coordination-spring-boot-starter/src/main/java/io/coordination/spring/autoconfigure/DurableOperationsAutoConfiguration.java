@@ -1,6 +1,5 @@
 package io.coordination.spring.autoconfigure;
 
-import org.springframework.transaction.PlatformTransactionManager;
 import io.coordination.jdbc.JdbcJournal;
 import io.coordination.jdbc.JournalTable;
 import io.coordination.journal.DurableOperations;
@@ -38,6 +37,7 @@ import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -119,11 +119,18 @@ public final class DurableOperationsAutoConfiguration {
         @Lazy
         @ConditionalOnMissingBean(Journal.class)
         @DependsOnDatabaseInitialization
-        Journal coordinationJournal(DataSources databases, ObjectProvider<PlatformTransactionManager> transactions, CoordinationProperties properties, OwnProcess own) {
+        Journal coordinationJournal(
+                DataSources databases,
+                ObjectProvider<PlatformTransactionManager> transactions,
+                CoordinationProperties properties,
+                OwnProcess own) {
             DurableOperationProperties durable = properties.operations().durable();
             boolean isLate = databases.createJournal(durable.table());
             JdbcJournal journal = new JdbcJournal(
-                    databases.ofApplication(), HikariPools::hasConnections, transactions.getIfUnique(), new JournalTable(durable.table(), databases.application),
+                    databases.ofApplication(),
+                    HikariPools::hasConnections,
+                    transactions.getIfUnique(),
+                    new JournalTable(durable.table(), databases.application),
                     own.nodeId(),
                     durable.settings());
             try {

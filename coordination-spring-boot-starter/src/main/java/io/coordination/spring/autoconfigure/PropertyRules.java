@@ -1,7 +1,5 @@
 package io.coordination.spring.autoconfigure;
 
-import io.coordination.jdbc.JournalTable;
-import io.coordination.journal.JournalSettings;
 import io.coordination.ProcessId;
 import io.coordination.causal.MessageSettings;
 import io.coordination.causal.Subscriber;
@@ -9,10 +7,12 @@ import io.coordination.causal.SubscriberOptions;
 import io.coordination.election.GroupSettings;
 import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.InboxTable;
+import io.coordination.jdbc.JournalTable;
 import io.coordination.jdbc.LockTable;
 import io.coordination.jdbc.MailboxTable;
 import io.coordination.jdbc.OutboxTable;
 import io.coordination.jdbc.StateTable;
+import io.coordination.journal.JournalSettings;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.operation.OperationExecutorBuilder;
@@ -115,10 +115,12 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
         accepted(prefix + "retention", () -> new JournalSettings(any, durable.retention(), 1, 1, any, any));
         accepted(prefix + "maximum-size", () -> new JournalSettings(any, any, durable.size(), 1, any, any));
         accepted(
-                prefix + "recovery-concurrency", () -> new JournalSettings(any, any, 1, durable.recoveryConcurrency(), any, any));
+                prefix + "recovery-concurrency",
+                () -> new JournalSettings(any, any, 1, durable.recoveryConcurrency(), any, any));
         accepted(prefix + "retry-backoff", () -> new JournalSettings(any, any, 1, 1, durable.retryBackoff(), any));
         accepted(
-                prefix + "maximum-retry-backoff", () -> new JournalSettings(any, any, 1, 1, any, durable.maximumRetryBackoff()));
+                prefix + "maximum-retry-backoff",
+                () -> new JournalSettings(any, any, 1, 1, any, durable.maximumRetryBackoff()));
         accepted(prefix + "table", () -> new JournalTable(durable.table(), ""));
     }
 

@@ -1,5 +1,8 @@
 package io.coordination.spring.fresh;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
 import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.annotation.AtomicOperation;
 import io.coordination.annotation.WithLock;
@@ -14,6 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import javax.sql.DataSource;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,14 +29,12 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import org.springframework.dao.DataIntegrityViolationException;
-import java.util.stream.LongStream;
+
 /** Durable operations under JPA, with more threads than connections. */
 class DurableJpaTests {
 
@@ -86,7 +88,8 @@ class DurableJpaTests {
             assertThat(shop.open(first, first)).as("the stored result").isEqualTo(first);
 
             long failing = IDS.incrementAndGet();
-            assertThatExceptionOfType(DataIntegrityViolationException.class).isThrownBy(() -> shop.open(failing, first));
+            assertThatExceptionOfType(DataIntegrityViolationException.class)
+                    .isThrownBy(() -> shop.open(failing, first));
             assertThat(shop.refunds()).containsExactly(failing);
             assertThat(shop.open(failing, failing)).as("the id is free again").isEqualTo(failing);
 

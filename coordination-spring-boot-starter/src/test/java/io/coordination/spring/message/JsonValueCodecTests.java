@@ -1,9 +1,17 @@
 package io.coordination.spring.message;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.lang.reflect.Type;
 import java.math.BigDecimal;
+import java.time.DayOfWeek;
 import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,17 +22,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.core.ResolvableType;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatException;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import tools.jackson.databind.json.JsonMapper;
-import java.lang.reflect.Type;
-import java.time.DayOfWeek;
-import java.time.OffsetDateTime;
-import java.time.ZonedDateTime;
-import org.junit.jupiter.params.provider.Arguments;
+
 class JsonValueCodecTests {
 
     private final JsonValueCodec codec = new JsonValueCodec(JsonMapper.builder().build());
@@ -88,7 +90,8 @@ class JsonValueCodecTests {
 
     @Test
     void aValueThatWouldComeBackAsSomethingElseIsRefused() {
-        assertThatIllegalArgumentException().isThrownBy(() -> codec.write(List.of(new Extended()), List.of(Base.class)));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> codec.write(List.of(new Extended()), List.of(Base.class)));
         assertThatException().isThrownBy(() -> codec.write(List.of(new Named(1)), List.of(ByClassName.class)));
     }
 
@@ -101,10 +104,13 @@ class JsonValueCodecTests {
     @Test
     void theFingerprintIgnoresTheOrderOfSetsAndPropertiesAndANewPropertyThatIsNull() {
         String before = codec.fingerprint(List.of(new Before(1, new LinkedHashSet<>(List.of("a", "b")))));
-        assertThat(codec.fingerprint(List.of(new After(new LinkedHashSet<>(List.of("b", "a")), 1, null)))).isEqualTo(before);
-        assertThat(codec.fingerprint(List.of(new After(Set.of("a", "b"), 1, "")))).isNotEqualTo(before);
+        assertThat(codec.fingerprint(List.of(new After(new LinkedHashSet<>(List.of("b", "a")), 1, null))))
+                .isEqualTo(before);
+        assertThat(codec.fingerprint(List.of(new After(Set.of("a", "b"), 1, ""))))
+                .isNotEqualTo(before);
         assertThat(codec.fingerprint(List.of(new Before(1, Set.of("ab"))))).isNotEqualTo(before);
         assertThat(codec.fingerprint(List.of("a", "b"))).isNotEqualTo(codec.fingerprint(List.of("b", "a")));
-        assertThat(codec.fingerprint(List.of(new BigDecimal("1.50")))).isEqualTo(codec.fingerprint(List.of(new BigDecimal("1.5"))));
+        assertThat(codec.fingerprint(List.of(new BigDecimal("1.50"))))
+                .isEqualTo(codec.fingerprint(List.of(new BigDecimal("1.5"))));
     }
 }

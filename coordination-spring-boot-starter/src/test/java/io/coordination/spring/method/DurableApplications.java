@@ -1,6 +1,5 @@
 package io.coordination.spring.method;
 
-import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
 import io.coordination.spring.autoconfigure.AnnotatedMethodsAutoConfiguration;
 import io.coordination.spring.autoconfigure.CoordinationAutoConfiguration;
 import io.coordination.spring.autoconfigure.CoordinationOperationsAutoConfiguration;
@@ -11,6 +10,7 @@ import java.util.UUID;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
+import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
@@ -19,6 +19,7 @@ import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfigu
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.GenericApplicationContext;
+
 /** Applications with durable operations that share one H2 database. */
 final class DurableApplications implements AutoCloseable {
 
@@ -48,7 +49,7 @@ final class DurableApplications implements AutoCloseable {
                 .properties(
                         "spring.datasource.url=" + url,
                         "coordination.store=local",
-"spring.lifecycle.timeout-per-shutdown-phase=200ms",
+                        "spring.lifecycle.timeout-per-shutdown-phase=200ms",
                         "coordination.operations.cancel-grace=0s",
                         "coordination.operations.shutdown.timeout=1ms")
                 .properties(properties)

@@ -1,17 +1,19 @@
 package io.coordination.spring.method;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
 import io.coordination.annotation.AtomicOperation;
 import io.coordination.spring.autoconfigure.DurableOperationsAutoConfiguration;
 import java.io.InputStream;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.jdbc.core.JdbcTemplate;
 import reactor.core.publisher.Flux;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatException;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import org.junit.jupiter.api.AutoClose;
+
 /** The checks of durable operations at the start. */
 class DurableDeclarationTests {
 
@@ -76,7 +78,8 @@ class DurableDeclarationTests {
     @Test
     void valuesThatNothingNeedsMayHaveAnyType() {
         InputStream data = InputStream.nullInputStream();
-        assertThat(applications.start(List.of(Right.class)).getBean(Right.class).upload(data)).isSameAs(data);
+        assertThat(applications.start(List.of(Right.class)).getBean(Right.class).upload(data))
+                .isSameAs(data);
     }
 
     @Test
@@ -90,7 +93,8 @@ class DurableDeclarationTests {
     void aMissingDatabaseStopsTheStart() {
         OperationContexts.with(Right.class)
                 .withConfiguration(AutoConfigurations.of(DurableOperationsAutoConfiguration.class))
-                .run(context -> assertThat(context).getFailure().hasMessageContaining("must have a database for the journal"));
+                .run(context ->
+                        assertThat(context).getFailure().hasMessageContaining("must have a database for the journal"));
     }
 
     @Test
@@ -109,6 +113,7 @@ class DurableDeclarationTests {
     @Test
     void anApplicationWithoutDurableOperationsGetsNoTables() {
         JdbcTemplate jdbc = applications.start(List.of()).getBean(JdbcTemplate.class);
-        assertThat(jdbc.queryForList("select table_name from information_schema.tables where table_schema = 'PUBLIC'")).isEmpty();
+        assertThat(jdbc.queryForList("select table_name from information_schema.tables where table_schema = 'PUBLIC'"))
+                .isEmpty();
     }
 }

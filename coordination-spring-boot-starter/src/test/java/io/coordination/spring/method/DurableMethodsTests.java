@@ -1,5 +1,9 @@
 package io.coordination.spring.method;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
 import io.coordination.annotation.AtomicOperation;
 import io.coordination.journal.DurableOperation;
 import io.coordination.journal.DurableOperationException;
@@ -11,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -22,10 +27,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
-import org.junit.jupiter.api.AutoClose;
+
 /** The ways to declare a durable operation, and their recovery by an application that starts later. */
 class DurableMethodsTests {
 
@@ -67,7 +69,8 @@ class DurableMethodsTests {
         }
 
         Mono<Void> undo(Order order, RollbackContext context) {
-            return Mono.fromRunnable(() -> calls.all.add("undo " + context.name() + " " + order + " " + context.result()));
+            return Mono.fromRunnable(
+                    () -> calls.all.add("undo " + context.name() + " " + order + " " + context.result()));
         }
 
         @AtomicOperation(name = "plain", rollback = "undo")
@@ -136,9 +139,12 @@ class DurableMethodsTests {
         first.getBean(DurableOperations.class).close();
 
         ConfigurableApplicationContext second = start(SHORT_LEASE);
-        Awaitility.await().untilAsserted(() -> assertThat(calls(second))
-                .containsExactlyInAnyOrder(
-                        "undo stage " + order(-1) + " null", "undo mono " + order(-2) + " null", "undo step " + order(3) + " receipt 3"));
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(calls(second))
+                        .containsExactlyInAnyOrder(
+                                "undo stage " + order(-1) + " null",
+                                "undo mono " + order(-2) + " null",
+                                "undo step " + order(3) + " receipt 3"));
     }
 
     @Test
@@ -147,19 +153,25 @@ class DurableMethodsTests {
         Outer outer = application.getBean(Outer.class);
         JdbcTemplate jdbc = application.getBean(JdbcTemplate.class);
         List<Long> endsBeforeCommit = new ArrayList<>();
-        outer.notDurable(order(1), () -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-            @Override
-            public void beforeCommit(boolean readOnly) {
-                endsBeforeCommit.add(jdbc.queryForObject("select count(*) from coordination_operation_end", Long.class));
-            }
-        }));
+        outer.notDurable(
+                order(1),
+                () -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                    @Override
+                    public void beforeCommit(boolean readOnly) {
+                        endsBeforeCommit.add(
+                                jdbc.queryForObject("select count(*) from coordination_operation_end", Long.class));
+                    }
+                }));
         assertThat(endsBeforeCommit).as("of the step and of the root").containsExactly(2L);
 
-        assertThatIllegalStateException().isThrownBy(() -> outer.notDurable(order(2), () -> {
-            throw new IllegalStateException();
-        }));
+        assertThatIllegalStateException()
+                .isThrownBy(() -> outer.notDurable(order(2), () -> {
+                    throw new IllegalStateException();
+                }));
         assertThat(calls(application)).containsExactly("undo step " + order(2) + " receipt 2");
-        Awaitility.await().until(() -> jdbc.queryForList("select id from coordination_operation").isEmpty());
+        Awaitility.await()
+                .until(() -> jdbc.queryForList("select id from coordination_operation")
+                        .isEmpty());
     }
 
     @Test
@@ -174,10 +186,13 @@ class DurableMethodsTests {
     @Test
     void anOperationFromCodeIsUndoneUnderItsFormerName() throws InterruptedException {
         ConfigurableApplicationContext first = applications.start(List.of(), SHORT_LEASE);
-        DurableOperation<Order, String> pay =
-                first.getBean(DurableOperations.class).define("pay", Order.class, String.class).rollback((order, context) -> {}).register();
+        DurableOperation<Order, String> pay = first.getBean(DurableOperations.class)
+                .define("pay", Order.class, String.class)
+                .rollback((order, context) -> {})
+                .register();
         AtomicOperationExecutor executor = first.getBean(AtomicOperationExecutor.class);
-        assertThat(executor.execute(pay.of(order(1), context -> "paid").withId("one"))).isEqualTo("paid");
+        assertThat(executor.execute(pay.of(order(1), context -> "paid").withId("one")))
+                .isEqualTo("paid");
         List<String> attempts = new CopyOnWriteArrayList<>();
         Object unused = executor.start(pay.ofAsync(order(2), context -> {
             attempts.add(context.attemptId() + order(2));
@@ -192,7 +207,9 @@ class DurableMethodsTests {
                 .formerNames("pay")
                 .rollback((order, context) -> undone.add(context.attemptId() + order))
                 .register();
-        assertThat(second.getBean(AtomicOperationExecutor.class).execute(charge.of(order(1), context -> "again").withId("one"))).isEqualTo("paid");
+        assertThat(second.getBean(AtomicOperationExecutor.class)
+                        .execute(charge.of(order(1), context -> "again").withId("one")))
+                .isEqualTo("paid");
         Awaitility.await().untilAsserted(() -> assertThat(undone).hasSize(1).isEqualTo(attempts));
     }
 
@@ -203,7 +220,8 @@ class DurableMethodsTests {
         int room = 1_024 - "[{\"id\":1,\"seats\":[\"\"]}]".length();
         assertThat(steps.mono(new Order(1, List.of("x".repeat(room)))).block()).isEqualTo("emitted");
         assertThatExceptionOfType(DurableOperationException.class)
-                .isThrownBy(() -> steps.mono(new Order(2, List.of("x".repeat(room + 1)))).block())
+                .isThrownBy(() ->
+                        steps.mono(new Order(2, List.of("x".repeat(room + 1)))).block())
                 .withMessageContaining("must have at most 1024 bytes as JSON, but had 1025");
         assertThat(calls(application)).containsExactly("mono 1");
     }
