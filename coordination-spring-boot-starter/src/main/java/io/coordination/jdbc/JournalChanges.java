@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -48,14 +47,14 @@ record JournalChanges(JournalTables tables, Duration retention) {
 
     /** Returns whether each was applied. */
     Function<Replacement, Boolean> replace(List<Replacement> batch) {
-        Function<Statements, Map<Replacement, AtomicInteger>> body = statements -> {
-            Map<Replacement, AtomicInteger> counts = new IdentityHashMap<>();
+        Function<Statements, IdentityHashMap<Replacement, AtomicInteger>> body = statements -> {
+            IdentityHashMap<Replacement, AtomicInteger> counts = new IdentityHashMap<>();
             batch.stream()
                     .sorted(Comparator.comparing(Replacement::rootId))
                     .forEach(each -> counts.put(each, statements.count(update(statements.dialect, each))));
             return counts;
         };
-        Map<Replacement, AtomicInteger> counts = batch.size() == 1
+        IdentityHashMap<Replacement, AtomicInteger> counts = batch.size() == 1
                 ? tables.separately(Purpose.OTHER, Commit.MAY_BE_LOST, body)
                 : tables.transaction(Purpose.OTHER, Commit.MAY_BE_LOST, body);
         return each -> Objects.requireNonNull(counts.get(each)).get() == 1;

@@ -1,5 +1,7 @@
 package io.coordination.spring.message;
 
+import java.util.Arrays;
+import java.util.HashSet;
 import io.coordination.journal.ValueCodec;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
@@ -59,13 +61,13 @@ public final class JsonValueCodec implements ValueCodec {
         if (declared.isJavaLangObject()) {
             throw unreadable(declared, null);
         }
-        requireCreator(declared);
+        requireCreator(declared, new HashSet<>());
     }
 
     /** Jackson reports a type that it cannot create only when it reads one. */
-    private void requireCreator(JavaType type) {
+    private void requireCreator(JavaType type, Set<JavaType> seen) {
         if (type.getContentType() != null) {
-            requireCreator(type.getContentType());
+            requireCreator(type.getContentType(), seen);
             return;
         }
         try {
@@ -75,6 +77,13 @@ public final class JsonValueCodec implements ValueCodec {
             if (failure instanceof InvalidDefinitionException) {
                 throw unreadable(type, failure);
             }
+        }
+        if (type.isRecordType() && type.getRawClass().getAnnotations().length == 0 && seen.add(type)) {
+            // An annotation may tell Jackson how to read a component
+            Arrays.stream(type.getRawClass().getRecordComponents())
+                    .filter(component -> component.getAccessor().getAnnotations().length == 0)
+                    .map(component -> mapper.getTypeFactory().resolveMemberType(component.getGenericType(), type.getBindings()))
+                    .forEach(component -> requireCreator(component, seen));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.coordination.spring.message;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -93,6 +94,16 @@ class JsonValueCodecTests {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> codec.write(List.of(new Extended()), List.of(Base.class)));
         assertThatException().isThrownBy(() -> codec.write(List.of(new Named(1)), List.of(ByClassName.class)));
+    }
+
+    record Tree<T>(List<Tree<T>> children, T value, @JsonIgnore Runnable ignored) {}
+
+    @Test
+    void aRecordWithAComponentThatCannotBeReadIsRefusedBeforeAnyValue() {
+        codec.requireReadable(generic(Tree.class, Payment.class));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> codec.requireReadable(generic(Tree.class, Runnable.class)))
+                .withMessageContaining("java.lang.Runnable");
     }
 
     @Test
