@@ -1,14 +1,14 @@
 package io.coordination.spring.message;
 
-import java.util.Arrays;
-import java.util.HashSet;
 import io.coordination.journal.ValueCodec;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
@@ -82,7 +82,8 @@ public final class JsonValueCodec implements ValueCodec {
             // An annotation may tell Jackson how to read a component
             Arrays.stream(type.getRawClass().getRecordComponents())
                     .filter(component -> component.getAccessor().getAnnotations().length == 0)
-                    .map(component -> mapper.getTypeFactory().resolveMemberType(component.getGenericType(), type.getBindings()))
+                    .map(component ->
+                            mapper.getTypeFactory().resolveMemberType(component.getGenericType(), type.getBindings()))
                     .forEach(component -> requireCreator(component, seen));
         }
     }

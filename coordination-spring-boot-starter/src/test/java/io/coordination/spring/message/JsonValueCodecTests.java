@@ -1,10 +1,10 @@
 package io.coordination.spring.message;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.lang.reflect.Type;
@@ -96,7 +96,8 @@ class JsonValueCodecTests {
         assertThatException().isThrownBy(() -> codec.write(List.of(new Named(1)), List.of(ByClassName.class)));
     }
 
-    record Tree<T>(List<Tree<T>> children, T value, @JsonIgnore Runnable ignored) {}
+    record Tree<T>(
+            List<Tree<T>> children, T value, @JsonIgnore Runnable ignored) {}
 
     @Test
     void aRecordWithAComponentThatCannotBeReadIsRefusedBeforeAnyValue() {
