@@ -1,6 +1,8 @@
 # Three instances, each with the name that it was started with: see BoxOffice.
 box-office:
   self: ${box}
+  # Whether a request from this machine may halt an instance in the middle of a purchase: see the README.
+  allow-crash: false
   ports:
     box-a: 8080
     box-b: 8081
@@ -21,13 +23,16 @@ coordination:
     wait-at-most: 15s
   election:
     groups:
-      # The leader gives back seats whose reservation has run out.
+      # The leader deletes the stories of old purchases.
       expiry:
         lease: 2s
   operations:
     # Purchases of different seats run side by side, those of one seat one after the other: a key keeps them apart. As many as there are
     # connections to the database, and then some that wait for a card company or a lock.
     concurrency: 32
+    durable:
+      # Another instance undoes the purchase of a dead instance after this time. Half the default, so that a visitor need not wait long.
+      lease: 5s
 
 spring:
   application:
@@ -114,7 +119,7 @@ spring:
 
 coordination:
   jdbc:
-    # By default the table of the fencing guard is created in embedded databases only.
+    # By default the tables of the starter are created in embedded databases only.
     initialize-schema: always
 
 ---

@@ -25,6 +25,7 @@ export const books = () => read('api/shows/evening/books');
 export const news = () => read('api/news');
 export const story = (path) => read(path);
 export const instances = () => read('api/instances');
+export const crashOffer = () => read('api/demo/crash');
 export const meter = (name) => read(`actuator/metrics/${name}?tag=name:seat`);
 
 export const rush = (locked, buyers, seats) => write('api/rush', { locked, buyers, seats });
@@ -32,10 +33,12 @@ export const hold = (seconds) => write('api/demo/hold', { seconds });
 export const reserve = (seat, buyer) => write(`api/seats/${seat}/reservation`, { buyer });
 export const release = (seat, buyer) => write(`api/seats/${seat}/reservation`, { buyer }, 'DELETE');
 
+export const buy = (seat, buyer, trouble) => purchase(`api/seats/${seat}/purchase`, { buyer, trouble });
+export const buyAndCrash = (seat, buyer) => purchase('api/demo/crash', { seat, buyer });
+
 /** Resolves also if the purchase failed: to the words for the buyer if there are any, and to where its story is told. */
-export async function buy(seat, buyer, trouble) {
-  const query = new URLSearchParams({ buyer, trouble });
-  const { response, body } = await request(`api/seats/${seat}/purchase?${query}`, { method: 'POST' });
+async function purchase(path, query) {
+  const { response, body } = await request(`${path}?${new URLSearchParams(query)}`, { method: 'POST' });
   const problem = response.ok ? null : (body.detail ?? `${response.status} from the box office`);
   return { problem, story: response.headers.get('Location')?.replace(/^\//, '') };
 }

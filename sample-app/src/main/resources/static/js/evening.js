@@ -7,11 +7,13 @@ const MOVES = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -12, ArrowDown: 12 };
 const ACTIONS = {
   reserve: { send: ({ id }, buyer) => api.reserve(id, buyer), done: 'is reserved for you for 2 minutes' },
   buy: { send: purchase.buy, done: 'is yours' },
+  crash: { send: purchase.buyAndCrash, done: 'is yours' },
   release: { send: ({ id }, buyer) => api.release(id, buyer), done: 'is free again' },
 };
 
 let seats = [];
 let chosen = null;
+let mayCrash = false;
 
 export function start(soon) {
   byId('buyer').value = `guest ${100 + Math.floor(Math.random() * 900)}`;
@@ -49,7 +51,16 @@ export async function refresh(lockedSeats) {
     mark(node, seat).classList.toggle('locked', locked);
     node.setAttribute('aria-label', `Seat ${name(seat)}, ${standing(seat)}${locked ? ', locked now' : ''}`);
   }
+  await offerCrash();
   enableActions();
+}
+
+/** Says which instance the crash button halts, or why the button is disabled. */
+async function offerCrash() {
+  const { instance, refusal } = await api.crashOffer();
+  mayCrash = !refusal;
+  byId('crash-hint').textContent =
+    refusal ?? `The purchase goes to ${instance}, whose process then halts. Another instance pays you back and frees the seat.`;
 }
 
 function button(seat) {
@@ -104,8 +115,10 @@ function onlyTabStop(node) {
 
 function enableActions() {
   const status = chosenSeat()?.status;
+  const isForSale = status === 'FREE' || status === 'RESERVED';
   enable(byId('reserve'), status === 'FREE');
-  enable(byId('buy'), status === 'FREE' || status === 'RESERVED');
+  enable(byId('buy'), isForSale);
+  enable(byId('crash'), isForSale && mayCrash);
   enable(byId('release'), status === 'RESERVED');
 }
 

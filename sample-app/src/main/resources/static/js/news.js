@@ -2,7 +2,7 @@ import * as api from './api.js';
 import { byId, element } from './dom.js';
 
 const SHOWN = 8;
-const WORDS = { RESERVED: 'reserved', FREE_AGAIN: 'free again', SOLD: 'sold', RECALLED: 'ticket recalled', EXPIRED: 'reservation expired' };
+const WORDS = { RESERVED: 'reserved', FREE_AGAIN: 'free again', SOLD: 'sold', RECALLED: 'ticket recalled' };
 
 let rows = new Map();
 

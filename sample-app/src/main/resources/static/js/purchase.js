@@ -3,14 +3,18 @@ import { byId, element } from './dom.js';
 import { millis, plural } from './format.js';
 import { name } from './house.js';
 
-const WORDS = { RAN: 'done', TOLD: 'you were told', UNDONE: 'undone' };
+const WORDS = { RAN: 'done', TOLD: 'you were told', CRASHED: 'crashed', UNDONE: 'undone' };
 
 /** The last purchase: its seat, where its story is told, and whether there is more to come. */
 let last = null;
 
 /** Resolves when the seat is bought. */
-export async function buy(seat, buyer) {
-  const { problem, story } = await api.buy(seat.id, buyer, byId('trouble').value);
+export const buy = async (seat, buyer) => answered(seat, await api.buy(seat.id, buyer, byId('trouble').value));
+
+/** Buys at another instance, which crashes after the charge. */
+export const buyAndCrash = async (seat, buyer) => answered(seat, await api.buyAndCrash(seat.id, buyer));
+
+function answered(seat, { problem, story }) {
   if (story) {
     last = { seat, path: story, over: false };
     byId('story-news').textContent = '';
@@ -39,23 +43,26 @@ async function follow(purchase) {
     if (!(problem instanceof api.Refused)) {
       throw problem;
     }
-    // An instance that was started anew knows nothing of it
+    // The purchase never began, or its story has expired
     purchase.over = true;
   }
 }
 
 function draw({ seat, over }, entries) {
   const told = entries.findIndex(({ kind }) => kind === 'TOLD');
-  const lines = entries.map((entry, i) => line(entry.kind, word(entry, told >= 0 && i > told), entry.text, millis(entry.millis)));
+  const hasCrashed = entries.some(({ kind }) => kind === 'CRASHED');
+  const describe = ({ text, instance }) => (hasCrashed ? `${text}, at ${instance}` : text);
+  const lines = entries.map((entry, i) => line(entry.kind, word(entry, told >= 0 && i > told), describe(entry), millis(entry.millis)));
   if (!over) {
-    lines.push(line('PENDING', 'to come', 'a step still runs; when it ends, all is undone', '…'));
+    const next = hasCrashed ? 'another instance takes over in a few seconds' : 'a step still runs; when it ends, all is undone';
+    lines.push(line('PENDING', 'to come', next, '…'));
   }
   byId('purchase').hidden = false;
   byId('purchase-title').textContent = `Your purchase of seat ${name(seat)}`;
   byId('story').replaceChildren(...lines);
-  const undone = entries.filter(({ kind }) => kind === 'UNDONE').map(({ text }) => text);
+  const undone = entries.filter(({ kind }) => kind === 'UNDONE').map(describe);
   if (over && undone.length > 0) {
-    byId('story-news').textContent = `${plural(undone.length, 'step')} undone: ${undone.join(', ')}.`;
+    byId('story-news').textContent = `${plural(undone.length, 'step')} undone: ${undone.join(hasCrashed ? '; ' : ', ')}.`;
   }
 }
 

@@ -52,6 +52,11 @@ public class Everyone implements DisposableBean {
                 });
     }
 
+    /** Sends a request to one instance. The future fails if that instance does not answer. */
+    public CompletableFuture<HttpResponse<String>> send(HttpRequest request) {
+        return client.sendAsync(request, HttpResponse.BodyHandlers.ofString());
+    }
+
     @Override
     public void destroy() throws InterruptedException {
         threads.shutdownNow();
@@ -62,7 +67,7 @@ public class Everyone implements DisposableBean {
         var request = HttpRequest.newBuilder(instances.address(instance, pathAndQuery))
                 .timeout(instances.timeout())
                 .build();
-        return client.sendAsync(request, HttpResponse.BodyHandlers.ofString());
+        return send(request);
     }
 
     private <T> T read(HttpResponse<String> response, Class<T> answer) {

@@ -20,12 +20,11 @@ public record SeatNews(
         String instance,
         @JsonFormat(shape = JsonFormat.Shape.STRING) long token) {
 
-    /** A purchase reserves a seat first; then it is sold, or free again, or the reservation expires as its instance died. A ticket is recalled before its seat is free. */
+    /** A purchase reserves a seat first; then it is sold, or free again. A ticket is recalled before its seat is free. */
     public enum What {
         RESERVED,
         FREE_AGAIN,
         SOLD,
-        RECALLED,
-        EXPIRED
+        RECALLED
     }
 }

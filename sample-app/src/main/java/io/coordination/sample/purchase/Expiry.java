@@ -5,25 +5,23 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/**
- * Looks for reservations that have run out, such as that of a purchase whose instance died. All instances are asked to every second,
- * and the leader does.
- */
+/** Deletes the stories of old purchases. The job is scheduled on all instances, and runs only on the leader. */
 @Component
 @EnableScheduling
 class Expiry {
 
     static final String GROUP = "expiry";
 
-    private final ExpiredSeats seats;
+    private final Stories stories;
 
-    Expiry(ExpiredSeats seats) {
-        this.seats = seats;
+    Expiry(Stories stories) {
+        this.stories = stories;
     }
 
-    @Scheduled(fixedDelay = 1_000)
+    /** Needs no fencing token: a former leader that still runs deletes only rows that its successor would delete too. */
+    @Scheduled(fixedDelay = 5_000)
     @LeaderOnly(GROUP)
     void expire() {
-        seats.find().forEach(seats::giveBack);
+        stories.deleteExpired();
     }
 }

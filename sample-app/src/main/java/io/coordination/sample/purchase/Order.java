@@ -1,8 +1,9 @@
 package io.coordination.sample.purchase;
 
 /**
- * What a buyer asks for.
+ * One attempt to fulfil a request. It is stored as JSON, so that another instance can pass it to the rollbacks.
  *
- * @param id of the purchase, and of the operation that it is
+ * @param id differs between two attempts, so that the refund of one cannot affect the charge of the next
+ * @param requestKey the {@link PurchaseRequest#key()}
  */
-record Order(String id, long seatId, String buyer, Trouble trouble) {}
+record Order(String id, String requestKey, long seatId, String buyer, Trouble trouble) {}

@@ -7,6 +7,7 @@ import io.coordination.lock.Lease;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionOperations;
 
 /** The second step of a purchase: the buyer pays. */
@@ -18,7 +19,7 @@ class Payments {
 
     private final CardCompany cards;
     private final JdbcClient jdbc;
-    private final Journal journal;
+    private final Stories stories;
     private final DistributedLockManager locks;
     private final JdbcFencingGuard fence;
     private final TransactionOperations transactions;
@@ -26,13 +27,13 @@ class Payments {
     Payments(
             CardCompany cards,
             JdbcClient jdbc,
-            Journal journal,
+            Stories stories,
             DistributedLockManager locks,
             JdbcFencingGuard fence,
             TransactionOperations transactions) {
         this.cards = cards;
         this.jdbc = jdbc;
-        this.journal = journal;
+        this.stories = stories;
         this.locks = locks;
         this.fence = fence;
         this.transactions = transactions;
@@ -40,35 +41,33 @@ class Payments {
 
     /**
      * Completes when the card company has answered. It does not stop when nobody waits any more: money may be taken after the
-     * buyer was told of a time-out. It is not taken once the seat was given back by others, as this instance was taken for dead.
+     * buyer was told of a time-out. The fencing guard refuses the charge once another instance has run the refund.
      */
-    @AtomicOperation(name = "charge", rollback = "refund")
+    @AtomicOperation(name = "charge", rollback = "refund", durable = true)
     CompletableFuture<Order> charge(Order order) {
         Lease seat = locks.current().orElseThrow();
         return cards.ask(order.trouble()).thenApply(answered -> {
             transactions.executeWithoutResult(transaction -> {
                 fence.check(seat);
                 book(order);
+                stories.ran(order, "45 € charged");
             });
-            journal.ran(order, "45 € charged");
             return order;
         });
     }
 
-    /** Gives back what was charged, if anything was. */
+    /** A rollback may run although nothing was charged, and may run twice. So it refunds only a charge that has no refund yet. */
+    @Transactional
     void refund(Order order) {
-        if (payBack(order.id())) {
-            journal.undone(order, "45 € paid back");
-        }
-    }
-
-    /** Says whether there was anything to give back: nothing is given back twice. */
-    boolean payBack(String purchase) {
-        return jdbc.sql("""
+        fence.check(locks.current().orElseThrow());
+        int refunded = jdbc.sql("""
                         insert into payment (purchase, kind, seat_id, buyer, cents)
                         select purchase, 'REFUND', seat_id, buyer, -cents from payment
                         where purchase = :purchase
-                        and not exists (select 1 from payment where purchase = :purchase and kind = 'REFUND')""").param("purchase", purchase).update() > 0;
+                        and not exists (select 1 from payment where purchase = :purchase and kind = 'REFUND')""").param("purchase", order.id()).update();
+        if (refunded > 0) {
+            stories.undone(order, "45 € paid back");
+        }
     }
 
     private void book(Order order) {

@@ -1,5 +1,6 @@
 package io.coordination.sample.purchase;
 
+import io.coordination.journal.DurableOperationException;
 import io.coordination.operation.OperationCancelledException;
 import io.coordination.operation.OperationRejectedException;
 import io.coordination.operation.OperationTimeoutException;
@@ -24,7 +25,14 @@ class PurchaseProblems {
 
     @ExceptionHandler({OperationRejectedException.class, OperationCancelledException.class})
     ProblemDetail notTaken(RuntimeException e) {
-        return ProblemDetail.forStatusAndDetail(HttpStatus.SERVICE_UNAVAILABLE, words(e));
+        return ProblemDetail.forStatusAndDetail(
+                isDuplicate(e) ? HttpStatus.CONFLICT : HttpStatus.SERVICE_UNAVAILABLE, words(e));
+    }
+
+    @ExceptionHandler
+    ProblemDetail refusedByJournal(DurableOperationException e) {
+        return ProblemDetail.forStatusAndDetail(
+                hasOtherArguments(e) ? HttpStatus.UNPROCESSABLE_CONTENT : HttpStatus.SERVICE_UNAVAILABLE, words(e));
     }
 
     static String words(Throwable e) {
@@ -33,8 +41,24 @@ class PurchaseProblems {
                     ? "Too many wait for this seat. Nothing was charged; try again."
                     : "This takes too long. What was charged is paid back, and the seat is free again soon.";
         }
+        if (isDuplicate(e)) {
+            return "A purchase with this Idempotency-Key is not over yet. Repeat the request later.";
+        }
+        if (hasOtherArguments(e)) {
+            return "This Idempotency-Key belongs to another purchase. Each purchase must have its own key.";
+        }
         return e instanceof OperationRejectedException
                 ? "Too many buyers are waiting. Nothing was charged; try again."
                 : String.valueOf(e.getMessage());
+    }
+
+    private static boolean isDuplicate(Throwable e) {
+        return e instanceof OperationRejectedException rejected
+                && rejected.reason() == OperationRejectedException.Reason.DUPLICATE;
+    }
+
+    private static boolean hasOtherArguments(Throwable e) {
+        return e instanceof DurableOperationException refused
+                && refused.reason() == DurableOperationException.Reason.OTHER_ARGUMENTS;
     }
 }

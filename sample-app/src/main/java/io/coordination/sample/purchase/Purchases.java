@@ -1,72 +1,75 @@
 package io.coordination.sample.purchase;
 
-import io.coordination.lock.DistributedLockManager;
-import io.coordination.lock.Resource;
+import io.coordination.annotation.AtomicOperation;
+import io.coordination.annotation.WithLock;
 import io.coordination.operation.AtomicOperationExecutor;
-import io.coordination.operation.Operation;
-import java.time.Duration;
+import io.coordination.sample.crash.CrashSwitch;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.springframework.stereotype.Service;
 
 /**
- * Sells seats. A purchase is one operation, and its steps are operations within it: if one fails or all takes too long, those that
- * were done are undone in reverse order, under the same lock.
+ * Sells seats. A purchase is a durable operation, and so is each of its steps. If a step fails or the time is up, the steps are undone
+ * in reverse order, under the lock of the seat. If the instance dies, another instance runs the same rollbacks.
  */
 @Service
 class Purchases {
 
-    /** Together less than web servers and clients wait for an answer. */
-    private static final Duration MOST_WAIT = Duration.ofSeconds(15);
-
-    private static final Duration MOST_TIME = Duration.ofSeconds(5);
+    static final String OPERATION = "purchase";
 
     private final AtomicOperationExecutor operations;
-    private final DistributedLockManager locks;
     private final Reservations reservations;
     private final Payments payments;
     private final Tickets tickets;
     private final OrderBook orders;
+    private final Stories stories;
+    private final CrashSwitch crash;
 
     Purchases(
             AtomicOperationExecutor operations,
-            DistributedLockManager locks,
             Reservations reservations,
             Payments payments,
             Tickets tickets,
-            OrderBook orders) {
+            OrderBook orders,
+            Stories stories,
+            CrashSwitch crash) {
         this.operations = operations;
-        this.locks = locks;
         this.reservations = reservations;
         this.payments = payments;
         this.tickets = tickets;
         this.orders = orders;
+        this.stories = stories;
+        this.crash = crash;
     }
 
     /**
-     * Completes when the buyer is to be told: a time-out is told at once, whatever the card company still does. So it runs on a
-     * thread of the executor, and not on that of the caller.
+     * If a request with the same key has succeeded on any instance, the caller gets its receipt, and the body does not run. The two
+     * time-outs together are shorter than web servers and clients wait for an answer.
      */
-    CompletableFuture<Order> buy(Order order) {
-        var seat = Resource.of("seat", Long.toString(order.seatId()));
-        return operations
-                .submit(Operation.of("purchase", turn -> steps(order))
-                        .withId(order.id())
-                        .withKey(seat.key())
-                        .withLock(seat, locks.optionsFor(seat))
-                        .withOptions(options -> options.withTimeout(MOST_TIME).withQueueTimeout(MOST_WAIT)))
-                .result();
-    }
-
-    private Order steps(Order order) {
+    @AtomicOperation(
+            name = OPERATION,
+            id = "#request.key",
+            key = "#request.seatId",
+            timeout = "5s",
+            queueTimeout = "15s",
+            durable = true)
+    @WithLock(name = "seat", key = "#request.seatId")
+    Receipt buy(PurchaseRequest request) {
+        String attempt = operations.current().orElseThrow().attemptId();
+        var order = new Order(attempt, request.key(), request.seatId(), request.buyer(), request.trouble());
         reservations.reserve(order);
-        end(payments.charge(order));
+        await(payments.charge(order));
         orders.move(order.id(), OrderState.PAID);
-        return tickets.issue(order);
+        if (order.trouble() == Trouble.CRASH_AFTER_CHARGE) {
+            stories.crashed(order);
+            crash.halt();
+        }
+        tickets.issue(order);
+        return new Receipt(order.id(), order.seatId(), order.buyer(), Payments.PRICE_IN_CENTS);
     }
 
-    /** Waits for it, and throws what went wrong as it is. */
-    private static void end(CompletableFuture<Order> step) {
+    /** The future fails at the time-out, so the buyer is told at once. The rollbacks wait until the card company has answered. */
+    private static void await(CompletableFuture<Order> step) {
         try {
             step.join();
         } catch (CompletionException e) {

@@ -19,7 +19,7 @@ class Tickets {
     private final JdbcClient jdbc;
     private final DistributedLockManager locks;
     private final JdbcFencingGuard fence;
-    private final Journal journal;
+    private final Stories stories;
     private final Reporter news;
     private final OrderBook orders;
 
@@ -28,21 +28,21 @@ class Tickets {
             JdbcClient jdbc,
             DistributedLockManager locks,
             JdbcFencingGuard fence,
-            Journal journal,
+            Stories stories,
             Reporter news,
             OrderBook orders) {
         this.seats = seats;
         this.jdbc = jdbc;
         this.locks = locks;
         this.fence = fence;
-        this.journal = journal;
+        this.stories = stories;
         this.news = news;
         this.orders = orders;
     }
 
-    @AtomicOperation(name = "issue", rollback = "recall")
+    @AtomicOperation(name = "issue", rollback = "recall", durable = true)
     @Transactional
-    Order issue(Order order) {
+    void issue(Order order) {
         fence.check(locks.current().orElseThrow());
         PurchaseRefusedException.unlessDone(seats.sell(order.seatId(), order.buyer(), order.id()));
         if (order.trouble() == Trouble.OUT_OF_PAPER) {
@@ -51,12 +51,11 @@ class Tickets {
                     "The printer is out of paper. Your money was paid back, the seat is free again.");
         }
         orders.move(order.id(), OrderState.ISSUED);
-        journal.ran(order, "ticket issued");
+        stories.ran(order, "ticket issued");
         news.report(order.id(), order.seatId(), What.SOLD);
-        return order;
     }
 
-    /** Also the last step is undone: where the time of the purchase was up just before it was done. */
+    /** The last step needs a rollback too: the time may be up, or the instance may die, before the purchase has succeeded. */
     @Transactional
     void recall(Order order) {
         fence.check(locks.current().orElseThrow());
@@ -64,7 +63,7 @@ class Tickets {
                 .param("purchase", order.id())
                 .update();
         if (recalled > 0) {
-            journal.undone(order, "ticket recalled");
+            stories.undone(order, "ticket recalled");
             news.report(order.id(), order.seatId(), What.RECALLED);
         }
     }

@@ -6,5 +6,7 @@ enum Trouble {
     CARD_DECLINED,
     /** The card company answers after the time of the purchase is up, and has taken the money. */
     SLOW_PAYMENT,
-    OUT_OF_PAPER
+    OUT_OF_PAPER,
+    /** The JVM halts after the charge, before the ticket is issued. */
+    CRASH_AFTER_CHARGE
 }

@@ -1,4 +1,4 @@
-/** Purchases: operations of several steps, each of which is undone if a later one fails. */
+/** Purchases: durable operations of several steps, which are undone if a step fails or the instance dies. */
 @NullMarked
 package io.coordination.sample.purchase;
 

@@ -48,7 +48,6 @@ public class CheckThenAct {
                         .update());
     }
 
-    /** A purchase whose instance died stays noted: once this reservation has run out, it is ended. */
     SaleOutcome reserve(long seatId, String buyer) {
         return ifFree(
                 seatId,

@@ -7,7 +7,7 @@ import io.coordination.sample.show.Show;
 import io.coordination.sample.show.Shows;
 import io.coordination.test.competition.OtherInstance;
 import io.coordination.test.competition.WithOtherInstance;
-import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,9 +38,6 @@ class CompetitionTests {
 
     @Autowired
     Expiry expiry;
-
-    @Autowired
-    OrderBook orders;
 
     @TestBean
     CardCompany cards;
@@ -107,28 +104,22 @@ class CompetitionTests {
     }
 
     @Test
-    void onlyTheLeaderGivesBackSeatsWhoseReservationHasRunOut(OtherInstance other) {
+    void onlyTheLeaderDeletesOldStories(OtherInstance other) {
         other.leads("expiry");
-        letAReservationRunOut();
+        String recent = storyOf(buy());
+        String old = storyOf(buy());
+        jdbc.sql("update story_entry set written_at = written_at - interval '61' minute where request_key = :key")
+                .param("key", old.substring(old.lastIndexOf('/') + 1))
+                .update();
         expiry.expire();
-        assertThat(reservations()).isOne();
+        assertThat(http.get().uri(old)).hasStatusOk();
 
         other.stepsDown("expiry");
-        expiry.expire();
-        await().until(() -> reservations() == 0);
-    }
-
-    /** Nobody gives the seat back before the next buyer comes: there is no leader here. */
-    @Test
-    void whoWasChargedByAnInstanceThatDiedIsPaidBackThoughAnotherTakesTheSeat(OtherInstance other) {
-        other.leads("expiry");
-        letAPurchaseDie("died at " + seat);
-
-        assertThat(buy()).hasStatusOk();
-
-        assertThat(tickets()).isOne();
-        assertThat(cents()).isEqualTo(Payments.PRICE_IN_CENTS);
-        assertThat(orders.state("died at " + seat)).contains(OrderState.EXPIRED);
+        await().untilAsserted(() -> {
+            expiry.expire();
+            assertThat(http.get().uri(old)).hasStatus(HttpStatus.NOT_FOUND);
+        });
+        assertThat(http.get().uri(recent)).hasStatusOk();
     }
 
     @Test
@@ -142,33 +133,18 @@ class CompetitionTests {
 
     /** Until what was done is undone. */
     private void awaitEndOf(MvcTestResult purchase) {
-        String story = purchase.getResponse().getHeader(HttpHeaders.LOCATION);
-        await().untilAsserted(() -> assertThat(http.get().uri(story))
+        await().untilAsserted(() -> assertThat(http.get().uri(storyOf(purchase)))
                 .bodyJson()
                 .extractingPath("$.over")
                 .isEqualTo(true));
     }
 
+    private static String storyOf(MvcTestResult purchase) {
+        return Objects.requireNonNull(purchase.getResponse().getHeader(HttpHeaders.LOCATION));
+    }
+
     private void whilePaying(Runnable meanwhile) {
         ((SlowCards) cards).meanwhile = meanwhile;
-    }
-
-    /** After the money was taken, and before the order was marked as paid. */
-    private void letAPurchaseDie(String purchase) {
-        letAReservationRunOut();
-        for (String sql : List.of(
-                "update seat set reserved_in = :purchase where id = :seat",
-                "insert into purchase (id, seat_id) values (:purchase, :seat)",
-                "insert into payment (purchase, kind, seat_id, buyer, cents) values (:purchase, 'CHARGE', :seat, 'bob', 4500)")) {
-            jdbc.sql(sql).param("purchase", purchase).param("seat", seat).update();
-        }
-    }
-
-    private void letAReservationRunOut() {
-        reserve("ada");
-        jdbc.sql("update seat set reserved_until = current_timestamp - interval '1' second where id = :seat")
-                .param("seat", seat)
-                .update();
     }
 
     private void reserve(String buyer) {
@@ -189,10 +165,6 @@ class CompetitionTests {
 
     private int cents() {
         return count("select coalesce(sum(cents), 0) from payment where seat_id = :seat");
-    }
-
-    private int reservations() {
-        return count("select count(*) from seat where id = :seat and reserved_by is not null");
     }
 
     private int count(String query) {

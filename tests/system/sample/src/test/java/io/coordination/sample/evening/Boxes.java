@@ -60,6 +60,9 @@ final class Boxes implements AutoCloseable {
     void start(String box) {
         List<String> arguments = new ArrayList<>(List.of(
                 "--box=" + box,
+                "--box-office.allow-crash=true",
+                // On a busy machine, a slow instance must not count as missing
+                "--box-office.timeout=10s",
                 "--spring.profiles.active=postgres",
                 "--spring.datasource.url=" + database,
                 "--spring.datasource.username=postgres",

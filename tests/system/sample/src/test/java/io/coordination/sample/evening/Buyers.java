@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -30,7 +31,7 @@ final class Buyers implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    /** Purchases of which a buyer was told for sure whether the seat is theirs. */
+    /** The keys of the requests whose buyer was told for sure whether the seat is theirs. */
     private final Map<String, Boolean> promises = new ConcurrentHashMap<>();
 
     private final AtomicInteger sold = new AtomicInteger();
@@ -63,15 +64,20 @@ final class Buyers implements AutoCloseable {
 
     /** Says whether the seat was sold to this buyer. */
     boolean buy(String box, long seat, String trouble) throws InterruptedException {
+        return buy(box, seat, trouble, UUID.randomUUID().toString());
+    }
+
+    boolean buy(String box, long seat, String trouble, String key) throws InterruptedException {
         URI uri = boxes.address(box).resolve("/api/seats/" + seat + "/purchase?buyer=ada&trouble=" + trouble);
         try {
             HttpResponse<Void> answer = http.send(
                     HttpRequest.newBuilder(uri)
+                            .header("Idempotency-Key", key)
                             .timeout(Duration.ofSeconds(30))
                             .POST(HttpRequest.BodyPublishers.noBody())
                             .build(),
                     HttpResponse.BodyHandlers.discarding());
-            answer.headers().firstValue("Location").ifPresent(story -> heard(story, answer.statusCode()));
+            heard(key, answer.statusCode());
             return answer.statusCode() == 200;
         } catch (IOException nobodyAnswers) {
             unanswered.incrementAndGet();
@@ -79,13 +85,12 @@ final class Buyers implements AutoCloseable {
         }
     }
 
-    private void heard(String story, int status) {
-        String purchase = story.substring(story.lastIndexOf('/') + 1);
+    private void heard(String key, int status) {
         if (status == 200) {
             sold.incrementAndGet();
-            promises.put(purchase, true);
+            promises.put(key, true);
         } else if (status == 402 || status == 409) {
-            promises.put(purchase, false);
+            promises.put(key, false);
         }
     }
 

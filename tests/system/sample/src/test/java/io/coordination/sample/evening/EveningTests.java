@@ -2,14 +2,22 @@ package io.coordination.sample.evening;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coordination.sample.page.browser.CrashButton;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.springframework.core.io.ClassPathResource;
@@ -23,6 +31,7 @@ import tools.jackson.databind.JsonNode;
  * each other while people buy; in the end what was sold, paid, promised and told has to agree.
  */
 @EnabledOnOs(OS.LINUX)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class EveningTests {
 
     private static final int SEATS = 1_000;
@@ -33,33 +42,50 @@ class EveningTests {
 
     private static final int LAST = 6;
 
-    private JdbcTemplate jdbc;
+    private static EmbeddedPostgres postgres;
+    private static Boxes boxes;
+    private static JdbcTemplate jdbc;
+
     private Buyers buyers;
 
+    @BeforeAll
+    static void startTheDatabase() throws IOException {
+        postgres = EmbeddedPostgres.builder()
+                .setServerConfig("fsync", "off")
+                // Ends the transaction of a paused instance: it would block others that want the seat, or that start
+                .setServerConfig("idle_in_transaction_session_timeout", "10s")
+                .start();
+        boxes = new Boxes(postgres.getJdbcUrl("postgres", "postgres"));
+        jdbc = new JdbcTemplate(postgres.getPostgresDatabase());
+        // PostgreSQL fails one of two processes that create the same table at the same time, even "if not exists"
+        new ResourceDatabasePopulator(new ClassPathResource("schema.sql")).execute(postgres.getPostgresDatabase());
+    }
+
+    @BeforeEach
+    void startMissingInstances() {
+        boxes.heal();
+    }
+
+    @AfterAll
+    static void stopAll() throws IOException {
+        boxes.close();
+        postgres.close();
+    }
+
     @Test
+    @Order(1)
     void whatIsSoldPaidPromisedAndToldAgreesWhateverBecomesOfTheInstances() throws Exception {
-        try (EmbeddedPostgres postgres = EmbeddedPostgres.builder()
-                        .setServerConfig("fsync", "off")
-                        // Ends the transaction of a paused instance: it would block others that want the seat, or that
-                        // start
-                        .setServerConfig("idle_in_transaction_session_timeout", "10s")
-                        .start();
-                Boxes boxes = new Boxes(postgres.getJdbcUrl("postgres", "postgres"))) {
-            jdbc = new JdbcTemplate(postgres.getPostgresDatabase());
-            // PostgreSQL fails one of two processes that create the same table at the same time, even "if not exists"
-            new ResourceDatabasePopulator(new ClassPathResource("schema.sql")).execute(postgres.getPostgresDatabase());
-            boxes.heal();
-            List<Long> seats = open();
-            buyers = new Buyers(
-                    boxes,
-                    () -> seats.get(Math.min(
-                            SEATS - 1,
-                            buyers.sold() + ThreadLocalRandom.current().nextInt(WANTED))));
-            buyers.come();
+        List<Long> seats = open();
+        buyers = new Buyers(
+                boxes,
+                () -> seats.get(Math.min(
+                        SEATS - 1, buyers.sold() + ThreadLocalRandom.current().nextInt(WANTED))));
+        try (Buyers crowd = buyers) {
+            crowd.come();
             awaitSales("at first");
 
-            boxes.get("box-b").kill();
-            awaitSales("with one of them killed");
+            crashAndRepeatAtAnotherInstance(seats.get(SEATS - LAST - 1));
+            awaitSales("with one of them dead");
 
             boxes.start("box-b");
             boxes.get("box-a").pause();
@@ -71,13 +97,56 @@ class EveningTests {
 
             boxes.heal();
             awaitSales("when all is well");
-            buyers.close();
-            System.out.println("evening: " + buyers);
-
-            letReservationsExpire();
-            tellEverybody(boxes, seats.subList(SEATS - LAST, SEATS));
-            compare();
         }
+        System.out.println("evening: " + buyers);
+
+        tellEverybody(seats.subList(SEATS - LAST, SEATS));
+        Awaitility.await("open purchases are undone")
+                .atMost(Duration.ofMinutes(1))
+                .untilAsserted(this::compare);
+    }
+
+    /** It runs last, so that no test has to wait for the dead instance to start again. */
+    @Test
+    @Order(2)
+    void thePageShowsWhichInstanceRefundsAPurchaseThatCrashed() {
+        try (var button = new CrashButton(boxes.address("box-a"))) {
+            assertThat(String.join("\n", button.pressAndAwaitRefund())).matches("""
+                    done seat reserved, at box-b
+                    done 45 € charged, at box-b
+                    crashed before the ticket was issued, at box-b
+                    undone 45 € paid back, at box-[ac]
+                    undone seat free again, at box-[ac]""");
+            assertThat(boxes.get("box-b").isAlive()).isFalse();
+            assertThat(button.awaitRefusal()).contains("Start box-b again");
+        }
+    }
+
+    /** The buyer repeats the request at once, so the next holder of the seat's lock must undo the first attempt. */
+    private void crashAndRepeatAtAnotherInstance(long seat) {
+        // On a busy machine, a purchase may time out before it gets to the crash
+        Awaitility.await("box-b crashes")
+                .atMost(Duration.ofMinutes(2))
+                .until(() -> !boxes.get("box-b").isAlive() || buyers.buy("box-b", seat, "CRASH_AFTER_CHARGE", "crash"));
+        Awaitility.await("box-c sells the seat")
+                .atMost(Duration.ofMinutes(2))
+                .until(() -> buyers.buy("box-c", seat, "NONE", "crash"));
+
+        JsonNode story = RestClient.create(boxes.address("box-a").toString())
+                .get()
+                .uri("/api/purchases/crash")
+                .retrieve()
+                .requiredBody(JsonNode.class);
+        assertThat(story.path("entries")
+                        .valueStream()
+                        .map(entry -> entry.path("text").asString()
+                                + (entry.path("instance").asString().equals("box-b") ? " at box-b" : " elsewhere")))
+                .containsSubsequence(
+                        "45 € charged at box-b",
+                        "before the ticket was issued at box-b",
+                        "45 € paid back elsewhere",
+                        "seat free again elsewhere",
+                        "ticket issued elsewhere");
     }
 
     private List<Long> open() {
@@ -95,16 +164,8 @@ class EveningTests {
         Awaitility.await("seats are sold " + when).atMost(Duration.ofMinutes(2)).until(() -> buyers.sold() >= enough);
     }
 
-    /** Two minutes after the last purchase, the leader has given back what those left behind that were killed. */
-    private void letReservationsExpire() {
-        jdbc.update("update seat set reserved_until = current_timestamp where reserved_until is not null");
-        Awaitility.await("reservations are given back")
-                .atMost(Duration.ofMinutes(1))
-                .until(() -> count("select count(*) from seat where reserved_until is not null") == 0);
-    }
-
     /** Each instance hears of each sale, whoever sold, and of its reservation first. */
-    private void tellEverybody(Boxes boxes, List<Long> last) throws InterruptedException {
+    private void tellEverybody(List<Long> last) throws InterruptedException {
         for (int i = 0; i < last.size(); i++) {
             assertThat(buyers.buy(Boxes.ALL.get(i % Boxes.ALL.size()), last.get(i), "NONE"))
                     .isTrue();
@@ -143,13 +204,15 @@ class EveningTests {
         assertThat(jdbc.queryForList("select distinct state from coordination_state", String.class))
                 .as("how orders have ended")
                 .isSubsetOf("ISSUED", "EXPIRED", "REFUNDED");
+        assertThat(jdbc.queryForList(
+                        "select id from seat where reserved_in is not null and id not in (select seat_id from sale)",
+                        Long.class))
+                .as("seats that are left reserved")
+                .isEmpty();
+        List<String> fulfilled = jdbc.queryForList(
+                "select distinct request_key from story_entry join sale using (purchase)", String.class);
         buyers.promises()
-                .forEach((purchase, isSold) ->
-                        assertThat(tickets.contains(purchase)).as(purchase).isEqualTo(isSold));
-    }
-
-    private int count(String sql) {
-        Integer count = jdbc.queryForObject(sql, Integer.class);
-        return count == null ? 0 : count;
+                .forEach((key, isSold) ->
+                        assertThat(fulfilled.contains(key)).as(key).isEqualTo(isSold));
     }
 }

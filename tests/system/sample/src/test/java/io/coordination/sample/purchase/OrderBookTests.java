@@ -37,7 +37,7 @@ class OrderBookTests {
         OrderBook orders = trio.instance("box-a").getBean(OrderBook.class);
         List<OrderState> ends = new ArrayList<>();
         for (int i = 0; i < ORDERS; i++) {
-            Order order = new Order("race " + i + " of " + seat, seat, "ada", Trouble.NONE);
+            Order order = new Order("race " + i + " of " + seat, "key", seat, "ada", Trouble.NONE);
             transaction.executeWithoutResult(status -> orders.begin(order));
             CyclicBarrier together = new CyclicBarrier(2);
 

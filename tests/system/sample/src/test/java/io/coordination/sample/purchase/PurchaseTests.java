@@ -1,12 +1,14 @@
 package io.coordination.sample.purchase;
 
 import static io.coordination.sample.purchase.Trouble.CARD_DECLINED;
+import static io.coordination.sample.purchase.Trouble.CRASH_AFTER_CHARGE;
 import static io.coordination.sample.purchase.Trouble.NONE;
 import static io.coordination.sample.purchase.Trouble.OUT_OF_PAPER;
 import static io.coordination.sample.purchase.Trouble.SLOW_PAYMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.sample.BoxOfficeTest;
+import io.coordination.sample.Trio;
 import io.coordination.sample.show.Seat;
 import io.coordination.sample.show.SeatStatus;
 import io.coordination.sample.show.Show;
@@ -28,6 +30,9 @@ class PurchaseTests {
 
     @Autowired
     Shows shows;
+
+    @Autowired
+    Trio trio;
 
     Show show;
     long seat;
@@ -119,6 +124,55 @@ class PurchaseTests {
     }
 
     @Test
+    void aRequestThatIsRepeatedAtAnotherInstanceGetsTheSameReceiptAndPaysOnce() {
+        var first = buyWithKey("box-a", "ada", NONE);
+        var second = buyWithKey("box-b", "ada", NONE);
+
+        assertThat(second.getStatus()).isEqualTo(HttpStatus.OK);
+        assertThat(second.getResponseBody()).isEqualTo(first.getResponseBody());
+        assertThat(books()).isEqualTo(new Books(1, 1, 0, 4500, 4500));
+    }
+
+    @Test
+    void theKeyOfAnotherPurchaseIsRefused() {
+        buyWithKey("box-a", "ada", NONE);
+
+        var answer = buyWithKey("box-b", "bob", NONE);
+
+        assertThat(answer.getStatus().value()).isEqualTo(422);
+        assertThat(told(answer)).startsWith("This Idempotency-Key belongs to another purchase.");
+        assertThat(books()).isEqualTo(new Books(1, 1, 0, 4500, 4500));
+    }
+
+    @Test
+    void aRequestThatWasUndoneRunsAgainWithTheSameKey() {
+        buyWithKey("box-a", "ada", OUT_OF_PAPER);
+
+        assertThat(buyWithKey("box-b", "ada", NONE).getStatus()).isEqualTo(HttpStatus.OK);
+
+        assertThat(books()).isEqualTo(new Books(1, 2, 1, 4500, 4500));
+    }
+
+    @Test
+    void aKeyThatDoesNotFitIntoAPathIsRefused() {
+        http.post()
+                .uri("/api/seats/{id}/purchase?buyer=ada", seat)
+                .header("Idempotency-Key", "a/b")
+                .exchange()
+                .expectStatus()
+                .isBadRequest();
+    }
+
+    @Test
+    void instancesThatShareAJvmRefuseToCrash() {
+        var answer = buy("ada", CRASH_AFTER_CHARGE);
+
+        assertThat(answer.getStatus()).isEqualTo(HttpStatus.FORBIDDEN);
+        assertThat(told(answer)).startsWith("All instances share one JVM");
+        assertThat(books()).isEqualTo(new Books(0, 0, 0, 0, 4500));
+    }
+
+    @Test
     void aTroubleThatThereIsNotIsRefused() {
         http.post()
                 .uri("/api/seats/{id}/purchase?buyer=ada&trouble=EARTHQUAKE", seat)
@@ -135,6 +189,16 @@ class PurchaseTests {
     private EntityExchangeResult<JsonNode> buy(String buyer, Trouble trouble) {
         return http.post()
                 .uri("/api/seats/{id}/purchase?buyer={buyer}&trouble={trouble}", seat, buyer, trouble)
+                .exchange()
+                .expectBody(JsonNode.class)
+                .returnResult();
+    }
+
+    private EntityExchangeResult<JsonNode> buyWithKey(String box, String buyer, Trouble trouble) {
+        return trio.http(box)
+                .post()
+                .uri("/api/seats/{id}/purchase?buyer={buyer}&trouble={trouble}", seat, buyer, trouble)
+                .header("Idempotency-Key", "key-of-seat-" + seat)
                 .exchange()
                 .expectBody(JsonNode.class)
                 .returnResult();

@@ -140,6 +140,7 @@ class KeyboardTests {
                 "#buy",
                 "#release",
                 "#trouble",
+                "#crash",
                 "#hold",
                 "a[href='actuator/metrics/coordination.lock.acquire?tag=name:seat']",
                 "a[href='actuator/coordination']");

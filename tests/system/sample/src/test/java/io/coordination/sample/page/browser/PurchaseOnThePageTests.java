@@ -99,6 +99,15 @@ class PurchaseOnThePageTests {
         page.expectRefusals("/purchase?");
     }
 
+    @Test
+    void theCrashButtonSaysWhyItIsDisabledInOneJvm(Page page) {
+        choose(page, 43);
+
+        assertThat(page.count("#buy[aria-disabled=false]")).isEqualTo(1);
+        assertThat(page.count("#crash[aria-disabled=true]")).isEqualTo(1);
+        assertThat(page.text("#crash-hint")).startsWith("All instances share one JVM");
+    }
+
     private void choose(Page page, int place) {
         page.click(seat(place));
     }
@@ -109,7 +118,7 @@ class PurchaseOnThePageTests {
     }
 
     /** Each line without its time. */
-    private static List<String> story(Page page) {
+    static List<String> story(Page page) {
         return page.script("""
                 const lines = [...document.querySelectorAll('#story li')];
                 return lines.map((line) => [...line.children].slice(1).map((part) => part.innerText).join(' '));

@@ -1,0 +1,97 @@
+package io.coordination.sample.crash;
+
+import io.coordination.sample.instance.Everyone;
+import io.coordination.sample.instance.Instances;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.Size;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.ProblemDetail;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Serves the page's crash button. The purchase goes to another instance, so that the instance that serves the page survives. */
+@RestController
+@RequestMapping("/api/demo/crash")
+class CrashController {
+
+    /** Longer than a purchase may wait and run. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(25);
+
+    private final CrashSwitch crash;
+    private final Instances instances;
+    private final Everyone everyone;
+
+    CrashController(CrashSwitch crash, Instances instances, Everyone everyone) {
+        this.crash = crash;
+        this.instances = instances;
+        this.everyone = everyone;
+    }
+
+    /**
+     * The state of the button.
+     *
+     * @param instance the one that would crash
+     * @param refusal why the button is disabled; null if it is enabled
+     */
+    record Offer(String instance, @Nullable String refusal) {}
+
+    @GetMapping
+    Offer offer(HttpServletRequest request) {
+        return new Offer(otherInstance(), crash.refusal(request).orElse(null));
+    }
+
+    /** Answers 502 if the other instance gives no answer. If that one refuses the purchase, its answer is passed on. */
+    @PostMapping
+    ResponseEntity<?> buyAndCrash(
+            @RequestParam long seat, @RequestParam @NotBlank @Size(max = 60) String buyer, HttpServletRequest request) {
+        crash.requireAllowed(request);
+        String key = UUID.randomUUID().toString();
+        URI story = URI.create("/api/purchases/" + key);
+        try {
+            HttpResponse<String> refusal =
+                    everyone.send(purchase(seat, buyer, key)).join();
+            return ResponseEntity.status(refusal.statusCode())
+                    .location(story)
+                    .contentType(MediaType.APPLICATION_PROBLEM_JSON)
+                    .body(refusal.body());
+        } catch (CompletionException noAnswer) {
+            String detail =
+                    otherInstance() + " gave no answer. If it charged your card, another instance pays the money back.";
+            return ResponseEntity.of(ProblemDetail.forStatusAndDetail(HttpStatus.BAD_GATEWAY, detail))
+                    .location(story)
+                    .build();
+        }
+    }
+
+    private HttpRequest purchase(long seat, String buyer, String key) {
+        String path = "/api/seats/" + seat + "/purchase?trouble=CRASH_AFTER_CHARGE&buyer="
+                + URLEncoder.encode(buyer, StandardCharsets.UTF_8);
+        return HttpRequest.newBuilder(instances.address(otherInstance(), path))
+                .header("Idempotency-Key", key)
+                .timeout(TIMEOUT)
+                .POST(HttpRequest.BodyPublishers.noBody())
+                .build();
+    }
+
+    private String otherInstance() {
+        return instances.addresses().keySet().stream()
+                .filter(instance -> !instance.equals(instances.self()))
+                .findFirst()
+                .orElseThrow();
+    }
+}

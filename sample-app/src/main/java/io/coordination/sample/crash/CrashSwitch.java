@@ -1,0 +1,94 @@
+package io.coordination.sample.crash;
+
+import io.coordination.sample.instance.Everyone;
+import io.coordination.sample.instance.Instances;
+import jakarta.servlet.http.HttpServletRequest;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.env.Environment;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+import org.springframework.web.cors.CorsUtils;
+import org.springframework.web.server.ResponseStatusException;
+import tools.jackson.databind.JsonNode;
+
+/** Halts this JVM, and decides whether a request may ask for that. */
+@Component
+public class CrashSwitch {
+
+    private static final String PROPERTY = "box-office.allow-crash";
+
+    /** The status of a process that was ended by kill -9. */
+    private static final int KILLED = 137;
+
+    private static final Logger LOG = LoggerFactory.getLogger(CrashSwitch.class);
+
+    private final Instances instances;
+    private final Everyone everyone;
+    private final boolean hasOwnProcess;
+    private final boolean isEnabled;
+
+    CrashSwitch(Instances instances, Everyone everyone, Environment environment) {
+        this.instances = instances;
+        this.everyone = everyone;
+        this.hasOwnProcess = environment.matchesProfiles("one-instance");
+        this.isEnabled = environment.getProperty(PROPERTY, Boolean.class, false);
+    }
+
+    /** @throws ResponseStatusException with the reason, if this request must not crash an instance */
+    public void requireAllowed(HttpServletRequest request) {
+        refusal(request).ifPresent(reason -> {
+            throw new ResponseStatusException(HttpStatus.FORBIDDEN, reason);
+        });
+    }
+
+    /** Ends the JVM as {@code kill -9} does: no rollback, {@code finally} block or shutdown hook runs. */
+    public void halt() {
+        LOG.warn("{} crashes now, as requested. Start it again with the same command.", instances.self());
+        Runtime.getRuntime().halt(KILLED);
+    }
+
+    /** Why this request must not crash an instance; empty if it may. */
+    Optional<String> refusal(HttpServletRequest request) {
+        if (!hasOwnProcess) {
+            return Optional.of("All instances share one JVM, so none would survive a crash."
+                    + " Start one process for each, as sample-app/README.md shows.");
+        }
+        if (!isEnabled) {
+            return Optional.of(
+                    "Crashes are turned off at " + instances.self() + ". Start it with --" + PROPERTY + "=true.");
+        }
+        // A page of another site could send the request from a browser on this machine
+        if (!isFromThisMachine(request) || CorsUtils.isCorsRequest(request)) {
+            return Optional.of("A crash must be requested on the machine of the box office, and not by another site."
+                    + " Open this page at localhost.");
+        }
+        List<String> missing = notReady();
+        return missing.isEmpty()
+                ? Optional.empty()
+                : Optional.of("All instances must be ready, so that a majority survives the crash. Start "
+                        + String.join(" and ", missing) + " again: repeat the java command in the terminal.");
+    }
+
+    private List<String> notReady() {
+        Set<String> ready = everyone.ask("/actuator/health/readiness", JsonNode.class)
+                .join()
+                .keySet();
+        return instances.addresses().keySet().stream()
+                .filter(instance -> !ready.contains(instance))
+                .toList();
+    }
+
+    private static boolean isFromThisMachine(HttpServletRequest request) {
+        try {
+            return InetAddress.getByName(request.getRemoteAddr()).isLoopbackAddress();
+        } catch (UnknownHostException notAnAddress) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.coordination.sample.purchase;
+
+import io.coordination.sample.instance.Instances;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/**
+ * Records the events of each purchase request for the page. They are in the database, because one instance may begin a purchase and
+ * another one undo it. Recovery does not read them.
+ */
+@Repository
+class Stories {
+
+    private final JdbcClient jdbc;
+    private final Instances instances;
+
+    Stories(JdbcClient jdbc, Instances instances) {
+        this.jdbc = jdbc;
+        this.instances = instances;
+    }
+
+    enum Kind {
+        /** A step did its work. */
+        RAN,
+        /** The buyer got an answer. */
+        TOLD,
+        /** The instance halted. */
+        CRASHED,
+        /** The work of a step was undone. */
+        UNDONE
+    }
+
+    /** @param millis since the first entry */
+    record Entry(Kind kind, String text, String instance, long millis) {}
+
+    void ran(Order order, String text) {
+        add(order.requestKey(), order.id(), Kind.RAN, text);
+    }
+
+    void told(PurchaseRequest request, String text) {
+        add(request.key(), null, Kind.TOLD, text);
+    }
+
+    void crashed(Order order) {
+        add(order.requestKey(), order.id(), Kind.CRASHED, "before the ticket was issued");
+    }
+
+    void undone(Order order, String text) {
+        add(order.requestKey(), order.id(), Kind.UNDONE, text);
+    }
+
+    /** The oldest first; empty if the request is unknown. */
+    List<Entry> entries(String requestKey) {
+        return jdbc.sql("""
+                        select kind, text, instance, written_at, min(written_at) over () as begun_at
+                        from story_entry where request_key = :key order by id""")
+                .param("key", requestKey)
+                .query((row, number) -> entry(row))
+                .list();
+    }
+
+    /** The id of the request's latest order; empty if it never got a seat. */
+    Optional<String> latestOrder(String requestKey) {
+        return jdbc.sql("""
+                        select purchase from story_entry
+                        where request_key = :key and purchase is not null order by id desc limit 1""").param("key", requestKey).query(String.class).optional();
+    }
+
+    /** Deletes the entries that are older than an hour. */
+    void deleteExpired() {
+        jdbc.sql("delete from story_entry where written_at < current_timestamp - interval '1' hour")
+                .update();
+    }
+
+    private void add(String requestKey, @Nullable String order, Kind kind, String text) {
+        jdbc.sql("""
+                        insert into story_entry (request_key, purchase, kind, text, instance)
+                        values (:key, :purchase, :kind, :text, :instance)""")
+                .param("key", requestKey)
+                .param("purchase", order)
+                .param("kind", kind.name())
+                .param("text", text)
+                .param("instance", instances.self())
+                .update();
+    }
+
+    private static Entry entry(ResultSet row) throws SQLException {
+        Duration since = Duration.between(
+                row.getObject("begun_at", OffsetDateTime.class), row.getObject("written_at", OffsetDateTime.class));
+        return new Entry(
+                Kind.valueOf(row.getString("kind")),
+                row.getString("text"),
+                row.getString("instance"),
+                since.toMillis());
+    }
+}
