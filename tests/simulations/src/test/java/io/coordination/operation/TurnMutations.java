@@ -132,6 +132,18 @@ final class TurnMutations {
                                 "Throwable thrown = bodyFailure;",
                                 "$0 if (outcome != null && attempt <= options.retries()) return nextAttempt();")),
                 new Mutation(
+                        "a time-out ends a commit",
+                        ".*was TIMED_OUT during its commit",
+                        Mutant.of(Run.class, "List<Due> tick(long now) {", "$0 isCommitting &= now < bodyBy;")),
+                new Mutation(
+                        "a cancellation ends a commit",
+                        ".*was CANCELLED during its commit",
+                        Mutant.of(Run.class, "if (!isUndecided() ||", "if (outcome != null ||")),
+                new Mutation(
+                        "a commit begins after a cancellation",
+                        ".*commits after it was told",
+                        Mutant.of(Run.class, "isCommitting = outcome == null;", "isCommitting = true;")),
+                new Mutation(
                         "what failed is not undone",
                         ".*was not undone",
                         Mutant.of(Run.class, "void add(Compensation compensation) {", "$0 if (true) return;")),

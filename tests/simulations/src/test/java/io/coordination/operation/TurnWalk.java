@@ -116,6 +116,7 @@ final class TurnWalk implements Effects {
         if (operation.run != null && operation.settled == 0) {
             operation.inside = false;
             operation.undoing = false;
+            operation.isCommitting = false;
             operation.epoch++;
             step(moment -> {
                 lifecycle.giveUp(operation, moment, this);
@@ -243,6 +244,9 @@ final class TurnWalk implements Effects {
             } else {
                 deeds.add(new Deed.Work(random.nextInt(30) * MILLI));
             }
+        }
+        if (depth == 0 && random.nextInt(4) == 0) {
+            deeds.add(new Deed.Commit(random.nextInt(30) * MILLI));
         }
         deeds.add(random.nextInt(25) == 0 ? new Deed.Hang() : new Deed.End(random.nextInt(3) > 0));
         return deeds;
@@ -521,6 +525,9 @@ final class TurnWalk implements Effects {
         Deed deed = operation.attempts.get(operation.attempt - 1).get(operation.deed);
         if (deed instanceof Deed.Work work) {
             plan(work.nanos(), operation, () -> goOn(operation));
+        } else if (deed instanceof Deed.Commit commit) {
+            beginCommit(operation);
+            plan(commit.nanos(), operation, () -> goOn(operation));
         } else if (deed instanceof Deed.End end) {
             plan(0, operation, () -> leave(operation, end.succeeds()));
         } else if (deed instanceof Deed.Hang) {
@@ -534,6 +541,15 @@ final class TurnWalk implements Effects {
             plan(0, operation, () -> await(operation, operation));
         } else if (deed instanceof Deed.Await await) {
             plan(0, operation, () -> await(operation, await.operation()));
+        }
+    }
+
+    /** The executor waits for nested operations first. The walk leaves the commit out instead. */
+    private void beginCommit(WalkOperation operation) {
+        if (!operation.hasNested(other -> !other.awaitsTransaction)) {
+            operation.isCommitting = run(operation).beginCommit();
+            invariants.that(!operation.isCommitting || operation.told == 0, "%s commits after it was told", operation);
+            count(operation.isCommitting ? "begun commits" : "refused commits");
         }
     }
 
@@ -562,6 +578,7 @@ final class TurnWalk implements Effects {
         }
         operation.epoch++;
         operation.inside = false;
+        operation.isCommitting = false;
         operation.awaits = null;
         operation.waits = List.of();
         if (operation.wantsKey != null) {

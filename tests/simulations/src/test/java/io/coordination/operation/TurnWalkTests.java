@@ -40,6 +40,8 @@ class TurnWalkTests {
             assertThat(counts.get("rolled back")).isGreaterThan(SEEDS / 2);
             assertThat(counts.get("failed rollbacks")).isGreaterThan(SEEDS / 5);
             assertThat(counts.get("told TIMED_OUT")).isGreaterThan(SEEDS);
+            assertThat(counts.get("begun commits")).isGreaterThan(SEEDS);
+            assertThat(counts.get("refused commits")).isGreaterThan(SEEDS / 20);
             assertThat(counts.get("abandoned")).isGreaterThan(SEEDS / 4);
             assertThat(counts.get("never SKIPPED")).isGreaterThan(SEEDS);
             assertThat(counts.get("never EVICTED")).isGreaterThan(SEEDS / 20);

@@ -198,6 +198,7 @@ final class WalkInvariants {
 
     void told(WalkOperation operation) {
         that(operation.told == 1, "%s was told twice", operation);
+        that(!operation.isCommitting, "%s was %s during its commit", operation, operation.outcome);
     }
 
     void settled(WalkOperation operation, OperationReport report) {

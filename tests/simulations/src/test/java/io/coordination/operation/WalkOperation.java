@@ -21,6 +21,9 @@ final class WalkOperation extends Turn {
 
         record Await(WalkOperation operation) implements Deed {}
 
+        /** Writes the success to a journal, which takes some time. */
+        record Commit(long nanos) implements Deed {}
+
         record End(boolean succeeds) implements Deed {}
 
         /** Stays inside until the walk is healed. */
@@ -36,6 +39,7 @@ final class WalkOperation extends Turn {
 
     boolean inside;
     boolean undoing;
+    boolean isCommitting;
     /** Ran within another one, succeeded, and was undone with it. */
     boolean undone;
 
