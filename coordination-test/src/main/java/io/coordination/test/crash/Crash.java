@@ -1,0 +1,67 @@
+package io.coordination.test.crash;
+
+import io.coordination.journal.Intent;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** One crash, from its plan to its recovery. Safe for any thread. */
+final class Crash {
+
+    enum Point {
+        BEFORE_BODY,
+        AFTER_BODY
+    }
+
+    private final String step;
+    private final Point point;
+
+    /** The ids of the running steps that have the chosen name. */
+    private final Set<String> candidates = ConcurrentHashMap.newKeySet();
+
+    private final AtomicReference<@Nullable String> attempt = new AtomicReference<>();
+
+    /** Whether the polls of recovery must not find the attempt, so that the test decides when it is undone. */
+    volatile boolean isHidden = true;
+
+    /** Whether a recovery has committed its verdict. Before that, all writes come from the crashed owner. */
+    volatile boolean isTakenOver;
+
+    /** Completes when the present try to undo the attempt is over: with its problem, or with an empty text. */
+    volatile CompletableFuture<String> recovery = new CompletableFuture<>();
+
+    Crash(String step, Point point) {
+        this.step = step;
+        this.point = point;
+    }
+
+    /** Returns whether the crash happens now that this intent is committed. */
+    boolean strikesAt(Intent intent) {
+        if (intent.name().equals(step) || intent.operationId().equals(step)) {
+            candidates.add(intent.id());
+        }
+        return point == Point.BEFORE_BODY && strikes(intent.id());
+    }
+
+    /** Returns whether the crash happens now that the body of a step has returned. */
+    boolean strikesAfter(String stepId) {
+        return point == Point.AFTER_BODY && strikes(stepId);
+    }
+
+    private boolean strikes(String stepId) {
+        return candidates.contains(stepId) && attempt.compareAndSet(null, Intent.attemptOf(stepId));
+    }
+
+    /** Null until the crash has happened. */
+    @Nullable
+    String attempt() {
+        return attempt.get();
+    }
+
+    @Override
+    public String toString() {
+        return (point == Point.BEFORE_BODY ? "before" : "after") + " the body of \"" + step + "\"";
+    }
+}

@@ -1,0 +1,279 @@
+package io.coordination.test.crash;
+
+import io.coordination.journal.Change;
+import io.coordination.journal.End;
+import io.coordination.journal.Intent;
+import io.coordination.journal.Journal;
+import io.coordination.journal.Progress;
+import io.coordination.journal.StoredStep;
+import io.coordination.lock.Resource;
+import io.coordination.operation.AtomicOperationExecutor;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells the owner of a crashed attempt that it was taken over, and drops its writes. Such an owner commits nothing, begins no step and runs no
+ * rollback. So the rows stay as a kill would leave them. Safe for any thread.
+ */
+final class CrashingJournal implements Journal {
+
+    private final Journal journal;
+    private final Supplier<AtomicOperationExecutor> executor;
+
+    /** By attempt. They are never removed, as an owner may write after the end of its test. */
+    private final Map<String, Crash> crashes = new ConcurrentHashMap<>();
+
+    /** By id. An owner that was taken over copies its steps to have them undone again, which a dead one does not. */
+    private final Map<String, Intent> droppedCopies = new ConcurrentHashMap<>();
+
+    private volatile @Nullable Crash planned;
+
+    CrashingJournal(Journal journal, Supplier<AtomicOperationExecutor> executor) {
+        this.journal = journal;
+        this.executor = executor;
+    }
+
+    void plan(@Nullable Crash crash) {
+        planned = crash;
+    }
+
+    /** Deletes the rows of an attempt without its rollbacks. */
+    void discard(String attempt) {
+        journal.write(journal.steps(attempt).stream()
+                .map(step -> new Change(step.intent(), Change.Kind.DELETE))
+                .toList());
+    }
+
+    private @Nullable Crash crashOf(String stepId) {
+        return crashes.get(Intent.attemptOf(stepId));
+    }
+
+    private void strike(Crash crash, String stepId) {
+        crashes.put(Intent.attemptOf(stepId), crash);
+        Transaction open = journal.transaction();
+        if (open != null) {
+            open.beforeCommit(() -> {
+                throw failure(crash);
+            });
+        }
+    }
+
+    private static IllegalStateException failure(Crash crash) {
+        return new IllegalStateException("The test has crashed the operation " + crash + ".");
+    }
+
+    @Override
+    public String begin(Intent intent, String owner) {
+        if (crashOf(intent.attemptId()) != null) {
+            droppedCopies.put(intent.id(), intent);
+            return intent.id();
+        }
+        String holder = journal.begin(intent, owner);
+        Crash crash = planned;
+        if (crash != null && holder.equals(intent.id()) && crash.strikesAt(intent)) {
+            strike(crash, intent.id());
+            // A nested step reads the root next, and learns of the takeover there
+            if (intent.isRoot()) {
+                throw failure(crash);
+            }
+        }
+        return holder;
+    }
+
+    /** Whether the success of a step must not be written. */
+    private boolean isCrashedAt(End success) {
+        Crash crash = planned;
+        if (crash != null && crash.strikesAfter(success.stepId())) {
+            strike(crash, success.stepId());
+        }
+        return crashOf(success.stepId()) != null;
+    }
+
+    @Override
+    public @Nullable End end(End end) {
+        if (end.isSuccess() ? isCrashedAt(end) : droppedCopies.containsKey(end.stepId())) {
+            return abort(end.stepId());
+        }
+        Crash crash = crashOf(end.stepId());
+        if (crash != null) {
+            crash.isTakenOver = true;
+        }
+        return journal.end(end);
+    }
+
+    private static End abort(String stepId) {
+        return new End(stepId, false, "", Set.of());
+    }
+
+    @Override
+    public @Nullable StoredStep step(String stepId) {
+        Intent copy = droppedCopies.get(stepId);
+        if (copy != null) {
+            Progress open = new Progress(Progress.State.OPEN, "", 0, 0, "", Duration.ZERO);
+            return new StoredStep(copy, null, open, true, "", Instant.EPOCH);
+        }
+        StoredStep step = journal.step(stepId);
+        return step == null || crashOf(stepId) == null
+                ? step
+                : new StoredStep(
+                        step.intent(),
+                        abort(stepId),
+                        step.progress(),
+                        step.isOwnerAlive(),
+                        step.nodeId(),
+                        step.startedAt());
+    }
+
+    @Override
+    public void write(List<Change> changes) {
+        List<Change> allowed = changes.stream()
+                .filter(change -> {
+                    Crash crash = crashOf(change.step().id());
+                    return crash == null || crash.isTakenOver;
+                })
+                .toList();
+        journal.write(allowed);
+        allowed.stream()
+                .filter(change -> change.step().isRoot() && change.kind() != Change.Kind.UNDONE)
+                .forEach(closing -> report(closing.step().id(), ""));
+    }
+
+    @Override
+    public boolean replace(String rootId, Progress expected, Progress next) {
+        boolean isReplaced = journal.replace(rootId, expected, next);
+        if (isReplaced
+                && (next.state() == Progress.State.UNKNOWN || !next.dueIn().isZero())) {
+            report(rootId, next.problem());
+        }
+        return isReplaced;
+    }
+
+    /** A recovery runs as an operation, and has its key and its locks until that is over. */
+    private void report(String rootId, String problem) {
+        Crash crash = crashOf(rootId);
+        if (crash != null) {
+            crash.isHidden = true;
+            if (crash.recovery.isDone()) {
+                crash.recovery = new CompletableFuture<>();
+            }
+            CompletableFuture<String> recovery = crash.recovery;
+            AtomicOperationExecutor operations = executor.get();
+            CompletableFuture<?> over = operations
+                    .current()
+                    .flatMap(running -> operations.find(running.id()))
+                    .<CompletableFuture<?>>map(running -> running.settled())
+                    .orElse(CompletableFuture.completedFuture(true));
+            Object unused = over.thenRun(() -> recovery.complete(problem));
+        }
+    }
+
+    @Override
+    public Map<String, String> due(Progress.State state, String owner, String after, int maximum) {
+        Map<String, String> roots = new LinkedHashMap<>(journal.due(state, owner, after, maximum));
+        roots.keySet().removeIf(root -> {
+            Crash crash = crashOf(root);
+            return crash != null && crash.isHidden;
+        });
+        return roots;
+    }
+
+    @Override
+    public @Nullable Transaction transaction() {
+        Transaction transaction = journal.transaction();
+        return transaction == null ? null : new CrashingTransaction(transaction);
+    }
+
+    private final class CrashingTransaction implements Transaction {
+
+        private final Transaction transaction;
+
+        CrashingTransaction(Transaction transaction) {
+            this.transaction = transaction;
+        }
+
+        @Override
+        public boolean end(End end) {
+            return !isCrashedAt(end) && transaction.end(end);
+        }
+
+        @Override
+        public boolean endWithCommit(End end, Consumer<Commit> sent) {
+            return !isCrashedAt(end) && transaction.endWithCommit(end, sent);
+        }
+
+        @Override
+        public boolean canWrite() {
+            return transaction.canWrite();
+        }
+
+        @Override
+        public void beforeCommit(Runnable check) {
+            transaction.beforeCommit(check);
+        }
+
+        @Override
+        public boolean isOver() {
+            return transaction.isOver();
+        }
+
+        @Override
+        public boolean isCommitted() {
+            return transaction.isCommitted();
+        }
+
+        @Override
+        public boolean isRolledBackToSavepoint() {
+            return transaction.isRolledBackToSavepoint();
+        }
+    }
+
+    @Override
+    public void renew(String owner, Duration lease) {
+        journal.renew(owner, lease);
+    }
+
+    @Override
+    public @Nullable String stepWithId(String name, String operationId) {
+        return journal.stepWithId(name, operationId);
+    }
+
+    @Override
+    public boolean isEnding(String stepId) {
+        return journal.isEnding(stepId);
+    }
+
+    @Override
+    public List<StoredStep> steps(String attempt) {
+        return journal.steps(attempt);
+    }
+
+    @Override
+    public List<String> attemptsUnder(Collection<Resource> locks) {
+        return journal.attemptsUnder(locks);
+    }
+
+    @Override
+    public Survey survey() {
+        return journal.survey();
+    }
+
+    @Override
+    public List<String> stuck(int maximum) {
+        return journal.stuck(maximum);
+    }
+
+    @Override
+    public boolean cleanUp() {
+        return journal.cleanUp();
+    }
+}

@@ -1,0 +1,124 @@
+package io.coordination.test.crash;
+
+import io.coordination.journal.DurableOperations;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.function.Executable;
+
+/**
+ * Crashes a durable operation at a chosen step, as if its instance were killed. See {@link WithOperationCrashes}.
+ *
+ * <pre>{@code
+ * crashes.crashAfter("charge", () -> shop.buy(order));   // charged, and nothing is undone yet
+ * crashes.recover();                                     // refunded, with the arguments from the journal
+ * }</pre>
+ *
+ * <p>After the crash, the operation commits no transaction, begins no durable step and runs no durable rollback. Its thread gets an exception, so
+ * {@code catch} and {@code finally} blocks still run. A crashed operation that is not undone by the end of the test is deleted from the journal.
+ *
+ * <p>Threads: one at a time. The operation may run on any.
+ */
+public final class OperationCrashes {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private final Supplier<CrashingJournal> journal;
+    private final DurableOperations operations;
+    private final List<Crash> open = new CopyOnWriteArrayList<>();
+
+    OperationCrashes(Supplier<CrashingJournal> journal, DurableOperations operations) {
+        this.journal = journal;
+        this.operations = operations;
+    }
+
+    /**
+     * Runs a call, and crashes its operation when a step is in the journal, but the body of that step has not begun.
+     *
+     * @param step the name or the id of a durable operation, outermost or nested; the first one that matches crashes
+     * @param call must await asynchronous work; the exception that it gets from the crash is ignored
+     * @throws AssertionError if the call does not reach that point
+     */
+    public void crashBefore(String step, Executable call) {
+        crash(new Crash(step, Crash.Point.BEFORE_BODY), call);
+    }
+
+    /** As {@link #crashBefore}, when the body of the step has returned, but neither its success nor its transaction is committed. */
+    public void crashAfter(String step, Executable call) {
+        crash(new Crash(step, Crash.Point.AFTER_BODY), call);
+    }
+
+    private void crash(Crash crash, Executable call) {
+        if (!operations.isInUse()) {
+            throw new IllegalStateException(
+                    "The application must have a durable operation to crash. Add durable = true to @AtomicOperation.");
+        }
+        if (journal.get().transaction() != null) {
+            throw new IllegalStateException(
+                    "The test must not crash an operation within its own transaction, as the operation"
+                            + " ends only with it. Remove @Transactional from the test, or begin the transaction within the call.");
+        }
+        Throwable failure = null;
+        journal.get().plan(crash);
+        try {
+            call.execute();
+        } catch (Throwable thrown) {
+            failure = thrown;
+        } finally {
+            journal.get().plan(null);
+        }
+        if (crash.attempt() == null) {
+            throw new AssertionError(
+                    "The call has not reached the point " + crash
+                            + ". That step must be durable, and the call must await it.",
+                    failure);
+        }
+        open.add(crash);
+    }
+
+    /**
+     * Undoes the crashed operations from the journal, without waiting for a lease. Returns when their rollbacks have run, and their ids and locks are
+     * free.
+     *
+     * @throws AssertionError if a rollback fails, or they take more than 30 s; another call tries again at once
+     */
+    public void recover() {
+        for (Crash crash : open) {
+            if (!crash.recovery.getNow("").isEmpty()) {
+                crash.recovery = new CompletableFuture<>();
+                boolean unused = operations.retry(Objects.requireNonNull(crash.attempt()));
+            }
+            crash.isHidden = false;
+            // Polls at once
+            operations.startRecovery();
+            String problem = await(crash);
+            if (!problem.isEmpty()) {
+                throw new AssertionError("The operation that crashed " + crash + " is not undone. " + problem);
+            }
+            open.remove(crash);
+        }
+    }
+
+    private static String await(Crash crash) {
+        try {
+            return crash.recovery.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException late) {
+            return "Its recovery has not ended within " + PATIENCE.toSeconds()
+                    + " s. Its body must have returned, and its locks must be free.";
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return "The test was interrupted.";
+        }
+    }
+
+    void reset() {
+        open.forEach(crash -> journal.get().discard(Objects.requireNonNull(crash.attempt())));
+        open.clear();
+    }
+}
