@@ -56,16 +56,25 @@ public record Mutant(List<Edit> edits) {
     }
 
     public <T, X extends Exception> T run(Trial<T, X> trial) throws X {
+        try {
+            install();
+            return trial.run();
+        } finally {
+            uninstall();
+        }
+    }
+
+    /** Replaces the shipped classes until {@link #uninstall}. Other mutants may run meanwhile, if they edit other classes. */
+    public void install() {
         Map<Class<?>, String> sources = new HashMap<>();
         for (Edit edit : edits) {
             sources.put(edit.type, edited(sources.computeIfAbsent(edit.type, Mutant::source), edit));
         }
-        try {
-            sources.forEach((type, source) -> redefine(type, compile(type, source)));
-            return trial.run();
-        } finally {
-            sources.keySet().forEach(type -> redefine(type, shipped(type)));
-        }
+        sources.forEach((type, source) -> redefine(type, compile(type, source)));
+    }
+
+    public void uninstall() {
+        edits.stream().map(Edit::type).distinct().forEach(type -> redefine(type, shipped(type)));
     }
 
     private static byte[] shipped(Class<?> type) {

@@ -1,0 +1,106 @@
+package io.coordination.journal;
+
+import io.coordination.runtime.Workers;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.PriorityQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** Runs blocking code in virtual time. Each task has a thread, but only one runs, until it ends or sleeps. So every run has the same order. */
+final class Actors {
+
+    private static final Executor THREADS = Workers.onDemand("actor");
+
+    /** The tasks of one process, which are paused and killed together. */
+    static final class Group {
+        long pausedUntil;
+        boolean isDead;
+    }
+
+    /** Either begins a task, or wakes one. */
+    private record Event(
+            long at,
+            long number,
+            Group group,
+            @Nullable Runnable task,
+            @Nullable Semaphore sleeper) {}
+
+    /** For tasks that belong to no process. */
+    final Group world = new Group();
+
+    private final PriorityQueue<Event> agenda =
+            new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::number));
+    private final CompletableFuture<Boolean> done = new CompletableFuture<>();
+    private long now = 1;
+    private long events;
+
+    long now() {
+        return now;
+    }
+
+    void start(Group group, long after, Runnable task) {
+        agenda.add(new Event(now + Math.max(0, after), events++, group, task, null));
+    }
+
+    /** Also returns in a dead group, so that the thread can end. Keeps an interrupt for later. */
+    void sleep(Group group, long nanos) {
+        Semaphore sleeper = new Semaphore(0);
+        agenda.add(new Event(now + Math.max(0, nanos), events++, group, null, sleeper));
+        Event next = next();
+        if (next.sleeper() == null) {
+            THREADS.execute(() -> runFrom(next));
+        } else {
+            next.sleeper().release();
+        }
+        sleeper.acquireUninterruptibly();
+    }
+
+    /** Returns when no task is left. */
+    void run() {
+        THREADS.execute(() -> runFrom(next()));
+        try {
+            boolean unused = done.get(Duration.ofMinutes(1).toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException failed) {
+            throw new IllegalStateException("a task has thrown " + failed.getCause(), failed.getCause());
+        } catch (InterruptedException | TimeoutException blocked) {
+            throw new IllegalStateException("a task blocks outside of the virtual time", blocked);
+        }
+    }
+
+    private void runFrom(@Nullable Event first) {
+        for (Event event = first; event != null; event = next()) {
+            if (event.sleeper() != null) {
+                event.sleeper().release();
+                return;
+            }
+            try {
+                event.task().run();
+            } catch (RuntimeException | Error failure) {
+                if (!event.group().isDead) {
+                    done.completeExceptionally(failure);
+                }
+            }
+            Thread.interrupted();
+        }
+        done.complete(true);
+    }
+
+    private @Nullable Event next() {
+        for (Event event = agenda.poll(); event != null; event = agenda.poll()) {
+            Group group = event.group();
+            if (!group.isDead && group.pausedUntil > event.at()) {
+                agenda.add(new Event(group.pausedUntil, events++, group, event.task(), event.sleeper()));
+            } else if (!group.isDead || event.sleeper() != null) {
+                now = event.at();
+                return event;
+            }
+        }
+        return null;
+    }
+}

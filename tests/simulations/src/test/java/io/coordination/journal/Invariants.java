@@ -1,0 +1,201 @@
+package io.coordination.journal;
+
+import io.coordination.journal.WalkStep.Flaw;
+import io.coordination.journal.WalkStep.Kind;
+import io.coordination.operation.RollbackContext;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The promises of durable operations. It keeps the first violation instead of throwing, as the shipped code would catch that. */
+final class Invariants {
+
+    private final JournalWalk walk;
+    private final Map<String, WalkStep> steps = new LinkedHashMap<>();
+
+    /** By attempt, also after the journal has deleted them. */
+    private final Map<String, End> verdicts = new HashMap<>();
+
+    /** Attempts whose steps were written again, so that two recoveries may undo them. */
+    private final Set<String> repeated = new HashSet<>();
+
+    private @Nullable String violation;
+
+    Invariants(JournalWalk walk) {
+        this.walk = walk;
+    }
+
+    void that(boolean holds, String rule, Object subject) {
+        if (!holds && violation == null) {
+            violation = rule + "\nat " + subject;
+            walk.say("violation:", rule, subject);
+        }
+    }
+
+    @Nullable
+    String violation() {
+        return violation;
+    }
+
+    WalkStep add(Function<String, WalkStep> named) {
+        WalkStep step = named.apply("s" + steps.size());
+        steps.put(step.name, step);
+        return step;
+    }
+
+    WalkStep find(String argumentOrResult) {
+        return steps.get(argumentOrResult.replace(StoredText.MARK, ""));
+    }
+
+    private List<WalkStep> begunIn(String attempt) {
+        return steps.values().stream()
+                .filter(step -> step.hasBegun() && step.attempt().equals(attempt))
+                .toList();
+    }
+
+    void inserted(Intent intent) {
+        WalkStep step = find(intent.arguments());
+        String attempt = Intent.attemptOf(intent.attemptId());
+        boolean isCopy = !intent.id().equals(intent.attemptId());
+        if (isCopy && repeated.add(attempt)) {
+            walk.count("repeated attempts");
+        }
+        if (step == null) {
+            return;
+        }
+        step.writtenId = intent.attemptId();
+        if (isCopy && !step.usesAttemptId) {
+            that(
+                    !intent.hasRollback() || intent.hasId() || step.operationId == null,
+                    "a repeated rollback may undo a later call",
+                    step);
+            step.isLeftOut |= !intent.hasRollback() && begunIn(attempt).stream().anyMatch(this::isCalledAgain);
+        }
+    }
+
+    private boolean isCalledAgain(WalkStep step) {
+        return step.operationId != null
+                && steps.values().stream()
+                        .anyMatch(other -> other != step && step.operationId.equals(other.operationId));
+    }
+
+    void begins(WalkStep step, String id) {
+        walk.say(step.instance, step, "begins as", id, "within", step.outer, "with id", step.operationId);
+        that(step.rollbacks == step.recoveries, "a body runs after its own rollback", step);
+        step.id = id;
+        End verdict = verdicts.get(step.attempt());
+        that(verdict == null || !verdict.isSuccess(), "a body runs after the success", step);
+    }
+
+    void holdsLock(WalkStep root) {
+        walk.say(root.instance, root, "holds the lock");
+        for (WalkStep earlier : steps.values()) {
+            boolean isHalfDone = earlier.isLocked && needsRollback(earlier) && earlier.undoneEffects < 0;
+            that(!isHalfDone, "a holder of the lock builds on half-done work", earlier);
+        }
+    }
+
+    void decided(End verdict, String writer, String owner) {
+        String attempt = Intent.attemptOf(verdict.stepId());
+        End earlier = verdicts.putIfAbsent(attempt, verdict);
+        if (verdict.isSuccess()) {
+            that(earlier == null, "a success is committed after an abort", attempt);
+            begunIn(attempt).stream().filter(step -> verdict.keeps(step.id)).forEach(this::keep);
+            walk.count(verdict.excluded().isEmpty() ? "successes" : "partial successes");
+        } else if (!writer.equals(owner) && walk.isAlive(owner)) {
+            walk.count("wrong suspicions");
+            that(!walk.isCalm, "an owner is suspected because of an outage", attempt);
+        }
+    }
+
+    private void keep(WalkStep step) {
+        that(step.counts(), "a success keeps a step that has failed", step);
+        that(step.rollbacks == 0, "a kept step is undone", step);
+        long now = walk.actors.now();
+        for (WalkStep other : steps.values()) {
+            boolean isRetained = other.isKept && now - other.keptAt < JournalWalk.RETENTION;
+            that(
+                    !isRetained || step.operationId == null || !step.operationId.equals(other.operationId),
+                    "an id has succeeded twice",
+                    step);
+        }
+        step.isKept = true;
+        step.keptAt = now;
+    }
+
+    /** The transaction with the work of a step was committed. */
+    void committed(WalkStep step) {
+        step.effects++;
+        if (step.hasBegun()) {
+            that(step.outer == null ? step.isKept : step.recoveries == 0, "a transaction commits after an abort", step);
+        }
+    }
+
+    /** A caller without a transaction has got a result. */
+    void answered(WalkStep root, @Nullable String result) {
+        WalkStep source = result == null ? null : find(result);
+        if (source != root) {
+            walk.count("stored results");
+        }
+        that(
+                root.kind == Kind.PLAIN || source != null && source.isKept,
+                "a caller gets the result of a step that is not kept",
+                root);
+    }
+
+    void undoes(WalkStep step, SimulatedInstance instance, RollbackContext context, boolean isRecovery) {
+        that(!step.isKept, "a kept step is undone", step);
+        that(!step.hasBegun() || step.id.equals(context.attemptId()), "a rollback has another attempt id", step);
+        boolean overlaps = step.undoneBy != null && !step.undoneBy.tasks.isDead;
+        that(!walk.isCalm || !overlaps, "two instances undo a step without a suspicion", step);
+        if (isRecovery) {
+            recovers(step, context);
+        }
+        step.undoneBy = instance;
+        step.rollbacks++;
+    }
+
+    private void recovers(WalkStep step, RollbackContext context) {
+        String attempt = Intent.attemptOf(context.attemptId());
+        step.recoveries++;
+        that(verdicts.containsKey(attempt), "a recovery undoes a step before the verdict", step);
+        that(
+                context.result() != null || step.outer == null || !step.hasReturned || !step.hasBegun(),
+                "a rollback lacks the result of its step",
+                step);
+        if (!repeated.contains(attempt)) {
+            that(
+                    step.flaw != Flaw.KILLS || !walk.hasFlaws || step.recoveries <= StoredAttempt.MAXIMUM_CRASHES,
+                    "a rollback keeps killing instances",
+                    step);
+            for (WalkStep other : begunIn(attempt)) {
+                boolean isLater = other.id.compareTo(context.attemptId()) > 0;
+                that(!isLater || !needsRollback(other) || other.rollbacks > 0, "a step is undone out of order", step);
+            }
+        }
+    }
+
+    private static boolean needsRollback(WalkStep step) {
+        return step.kind == Kind.DURABLE && step.hasBegun() && !step.isKept;
+    }
+
+    /**
+     * Returns a step that is neither kept, nor undone, nor stuck; null if there is none. The effect of an owner that has died may come after the
+     * rollback.
+     *
+     * @param stuck the attempt ids of the steps that are reported
+     */
+    @Nullable
+    WalkStep unsettled(Set<String> stuck) {
+        return steps.values().stream()
+                .filter(step -> needsRollback(step) && !stuck.contains(step.id))
+                .filter(step -> step.undoneEffects < (step.instance.tasks.isDead || step.isLeftOut ? 0 : step.effects))
+                .findFirst()
+                .orElse(null);
+    }
+}

@@ -1,0 +1,147 @@
+package io.coordination.journal;
+
+import io.coordination.Mutant;
+import io.coordination.Mutation;
+import java.util.stream.Stream;
+
+/** The safety rules of durable operations, each weakened. */
+final class JournalMutations {
+
+    private static final String KEPT_IS_UNDONE = "a kept step is undone";
+    private static final String LOST =
+            "a step is neither kept, undone nor stuck|a holder of the lock builds on half-done work";
+    private static final String LATE_COMMIT = "a transaction commits after an abort";
+    private static final String FALSE_RESULT = "a caller gets the result of a step that is not kept";
+    private static final String OUT_OF_ORDER = "a step is undone out of order";
+
+    private JournalMutations() {}
+
+    static Stream<Mutation> all() {
+        return Stream.concat(ofOwners(), ofRecovery());
+    }
+
+    private static Stream<Mutation> ofOwners() {
+        return Stream.of(
+                new Mutation(
+                        "an owner undoes a step while its success may arrive",
+                        KEPT_IS_UNDONE + "|" + LATE_COMMIT,
+                        Mutant.of(Attempt.class, "(verdict == Verdict.OPEN || verdict == Verdict.SUCCESS)", "true")),
+                new Mutation(
+                        "an owner does not wait for the end of its transaction",
+                        KEPT_IS_UNDONE + "|" + LATE_COMMIT,
+                        Mutant.of(RunningAttempt.class, "journal.isEnding(rootId())", "false")),
+                new Mutation(
+                        "a success that travels with its commit cannot arrive later",
+                        KEPT_IS_UNDONE + "|" + LATE_COMMIT,
+                        Mutant.of(Attempt.class, "void mayArriveLater() {", "$0 if (true) return;")),
+                new Mutation(
+                        "a commit counts although the insert of the verdict has failed",
+                        LOST,
+                        Mutant.of(RunningAttempt.class, "isInserted && carrier", "carrier")),
+                new Mutation(
+                        "a transaction commits although the verdict is taken",
+                        LATE_COMMIT,
+                        Mutant.of(
+                                RunningAttempt.class,
+                                "attempt.decided(false)); throw refusal(null);",
+                                "attempt.decided(attempt != null));")),
+                new Mutation(
+                        "an abort counts as the owner's success",
+                        FALSE_RESULT + "|" + LOST,
+                        Mutant.of(
+                                        RunningAttempt.class,
+                                        "attempt.decided(verdict.isSuccess())",
+                                        "attempt.decided(verdict != null)")
+                                .and(
+                                        RunningAttempt.class,
+                                        "verdict != null && owner.isUnbroken(leaseMark)",
+                                        "verdict != null")),
+                new Mutation(
+                        "a lease never breaks",
+                        LATE_COMMIT + "|" + FALSE_RESULT + "|" + LOST,
+                        Mutant.of(OwnerLease.class, "period == since && isHeld(now)", "true")),
+                new Mutation(
+                        "a nested step begins without reading the root",
+                        LOST + "|" + OUT_OF_ORDER,
+                        Mutant.of(RunningAttempt.class, "the other's write. readRoot();", "")),
+                new Mutation(
+                        "a success keeps the steps that have failed",
+                        "a success keeps a step that has failed",
+                        Mutant.of(End.class, "isSuccess && !excluded.contains(step)", "isSuccess")),
+                new Mutation(
+                        "a nested step is undone while its commit is under way",
+                        LOST,
+                        Mutant.of(DurableCall.class, "mayStillCommit && parts", "false && parts")),
+                new Mutation(
+                        "an owner deletes a step whose rollback has failed",
+                        LOST,
+                        Mutant.of(Attempt.class, "!left.isEmpty() && verdict != Verdict.FORGOTTEN", "false")),
+                new Mutation(
+                        "an owner deletes an attempt that is in doubt",
+                        LOST + "|an id has succeeded twice",
+                        Mutant.of(Attempt.class, "if (isInDoubt || !left", "if (!isInDoubt && !left")),
+                new Mutation(
+                        "an owner gives up closing",
+                        LOST + "|an attempt stays open",
+                        Mutant.of(Closings.class, "failed.add(closing); retrying", "retrying")),
+                new Mutation(
+                        "a late effect is not undone again",
+                        LOST,
+                        Mutant.of(Attempt.class, "new Closing.Repeat(lateSteps())", "new Closing.Repeat(List.of())")),
+                new Mutation(
+                        "a repeated rollback ignores a later call",
+                        "a repeated rollback may undo a later call",
+                        Mutant.of(LateSteps.class, "step.needsRollback() && !isLeftOut", "step.needsRollback()")),
+                new Mutation(
+                        "a success gives up its id",
+                        "an id has succeeded twice",
+                        Mutant.of(Change.class, "Kind.KEEP :", "Kind.KEEP_WITHOUT_ID :")),
+                new Mutation(
+                        "a duplicate gets the result of an open step",
+                        FALSE_RESULT,
+                        Mutant.of(StoredAttempt.class, "return isKept(step) ||", "return true ||")));
+    }
+
+    private static Stream<Mutation> ofRecovery() {
+        return Stream.of(
+                new Mutation(
+                        "a recovery commits no verdict",
+                        "a recovery undoes a step before the verdict",
+                        Mutant.of(StoredAttempt.class, "return verdict() == null ?", "return false ?")),
+                new Mutation(
+                        "a recovery does not abort nested steps",
+                        LATE_COMMIT + "|" + LOST,
+                        Mutant.of(StoredAttempt.class, "step -> step.end() == null", "step -> false")),
+                new Mutation(
+                        "a recovery ignores a success",
+                        KEPT_IS_UNDONE,
+                        Mutant.of(StoredAttempt.class, "hasRollback() || isKept(step)", "$0 && step == null")),
+                new Mutation(
+                        "a recovery undoes the first step first",
+                        OUT_OF_ORDER,
+                        Mutant.of(StoredAttempt.class, "Collections.reverse(unkept);", "")),
+                new Mutation(
+                        "a recovery closes an attempt whose rollback has failed",
+                        LOST,
+                        Mutant.of(
+                                Takeover.class,
+                                "if (!problem.isEmpty()) { return report(",
+                                "if (false) { return report(")),
+                new Mutation(
+                        "a recovery goes on without its claim",
+                        "two instances undo a step without a suspicion",
+                        Mutant.of(Takeover.class, "!journal.replace(rootId, seen, claim)", "$0 && false")),
+                new Mutation(
+                        "the next holder goes on although an attempt stays open",
+                        "a holder of the lock builds on half-done work",
+                        Mutant.of(LockGuard.class, "if (left == null)", "if (left == null || true)")),
+                new Mutation(
+                        "a try that kills its instance is not counted",
+                        "a rollback keeps killing instances",
+                        Mutant.of(Progress.class, "crashes + 1", "crashes")),
+                new Mutation(
+                        "owners are suspected right after an outage",
+                        "an owner is suspected because of an outage",
+                        Mutant.of(OwnerLease.class, "now.nanos() - steadySince.nanos() >= length / 2", "true")));
+    }
+}

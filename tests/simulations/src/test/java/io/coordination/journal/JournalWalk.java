@@ -1,0 +1,248 @@
+package io.coordination.journal;
+
+import io.coordination.lock.LocalLeaseStore;
+import io.coordination.time.Moment;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One random history of durable operations on three instances, which are killed, paused and disconnected. Then the faults stop, and each step must be
+ * kept, undone or stuck. Then an operator retries the stuck ones, and no row may remain. One seed decides everything.
+ */
+final class JournalWalk {
+
+    static final long LEASE = Duration.ofSeconds(10).toNanos();
+    static final long RETENTION = 4 * LEASE;
+
+    private static final int CALLS = 24;
+    private static final int INSTANCES = 3;
+    private static final Pattern OWNER = Pattern.compile("([0-9a-f]{20})(?:0{10}([0-9a-f]{2})(?:0000(\\d\\d))?)?");
+
+    final Random random;
+    final Actors actors = new Actors();
+    final Invariants invariants = new Invariants(this);
+    final SimulatedTables tables = new SimulatedTables(actors, invariants);
+
+    /** Instances are only killed, or lose the database together. So no living one may be suspected. */
+    final boolean isCalm;
+
+    /** No row expires while there are faults. Only then does the product send a verdict together with a commit. */
+    final boolean hasLongRetention;
+
+    final LocalLeaseStore lockStore = new LocalLeaseStore(() -> new Moment(actors.now(), actors.now() / 1_000));
+
+    /** Whether some rollbacks always fail, or kill their instance. */
+    boolean hasFlaws = true;
+
+    long outageUntil;
+
+    private final List<SimulatedInstance> instances = new ArrayList<>();
+    private final Map<String, Integer> counts;
+    private final @Nullable StringBuilder trace;
+    private boolean hasFaults = true;
+    private int started;
+
+    /** Calls and late statements that are not over. */
+    private int pending;
+
+    JournalWalk(long seed, Map<String, Integer> counts, @Nullable StringBuilder trace) {
+        this.random = new Random(seed * 0x9E3779B97F4A7C15L + 1);
+        this.isCalm = seed % 4 == 2;
+        this.hasLongRetention = seed % 2 == 1;
+        this.counts = counts;
+        this.trace = trace;
+    }
+
+    /** @throws IllegalStateException with the violated rule in its first line */
+    void run() {
+        actors.start(actors.world, 0, () -> {
+            try {
+                callWithFaults();
+                heal();
+            } finally {
+                instances.forEach(SimulatedInstance::close);
+                actors.world.isDead = invariants.violation() != null;
+            }
+        });
+        actors.run();
+        if (invariants.violation() != null) {
+            throw new IllegalStateException(invariants.violation());
+        }
+    }
+
+    private void callWithFaults() {
+        while (instances.size() < INSTANCES) {
+            instances.add(new SimulatedInstance(this, started++));
+        }
+        for (int call = 0; call < CALLS && invariants.violation() == null; call++) {
+            actors.sleep(actors.world, upTo(random.nextInt(3) == 0 ? LEASE : LEASE / 20));
+            SimulatedInstance instance = instances.get(random.nextInt(INSTANCES));
+            actors.start(instance.tasks, 0, () -> {
+                pending++;
+                try {
+                    instance.sagas.call();
+                } finally {
+                    pending--;
+                }
+            });
+            if (isCalm && random.nextInt(5) == 0) {
+                actors.start(actors.world, upTo(LEASE / 20), this::harmCalmly);
+            }
+        }
+        actors.sleep(actors.world, LEASE);
+        hasFaults = false;
+    }
+
+    private void heal() {
+        say("faults stop");
+        await(() -> pending == 0 && instances.stream().allMatch(this::isWell), "a call never ends");
+        awaitSettled();
+        say("an operator mends the rollbacks");
+        hasFlaws = false;
+        await(
+                () -> {
+                    DurableOperations operator = instances.get(0).durable;
+                    operator.stuck(1_000).forEach(stuck -> {
+                        count(stuck.nextTryIn() == null ? "stuck after crashes" : "stuck");
+                        boolean unused = operator.retry(stuck.id());
+                    });
+                    return !tables.hasOpenAttempts();
+                },
+                "an attempt stays open");
+        awaitSettled();
+        await(() -> !tables.hasSteps(), "steps remain after the retention");
+        // An end that lands after its step was deleted stays forever
+        invariants.that(!isCalm || !tables.hasEnds(), "ends remain after the retention", "the end");
+    }
+
+    private boolean isWell(SimulatedInstance instance) {
+        return !instance.isDisconnected() && instance.tasks.pausedUntil < actors.now();
+    }
+
+    private void awaitSettled() {
+        await(() -> invariants.unsettled(stuckSteps()) == null, "a step is neither kept, undone nor stuck");
+    }
+
+    private Set<String> stuckSteps() {
+        return tables.stuck().stream()
+                .flatMap(root -> tables.steps(Intent.attemptOf(root)).stream())
+                .map(step -> step.intent().attemptId())
+                .collect(Collectors.toSet());
+    }
+
+    private void await(BooleanSupplier condition, String otherwise) {
+        for (int left = 40; invariants.violation() == null && !condition.getAsBoolean(); left--) {
+            invariants.that(left > 0, otherwise, String.valueOf(invariants.unsettled(stuckSteps())));
+            actors.sleep(actors.world, LEASE);
+        }
+    }
+
+    /** Whether a fault happens now, as one of so many times. */
+    boolean strikes(int times) {
+        return hasFaults && !isCalm && random.nextInt(times) == 0;
+    }
+
+    void harm(SimulatedInstance instance) {
+        long until = actors.now() + (random.nextInt(4) == 0 ? RETENTION + LEASE : 0) + upTo(3 * LEASE);
+        int kind = random.nextInt(5);
+        if (kind == 0) {
+            kill(instance);
+        } else if (kind == 1) {
+            say(instance, "is disconnected until", until / 1_000_000);
+            count("disconnections");
+            instance.disconnectedUntil = until;
+        } else {
+            say(instance, "is paused until", until / 1_000_000);
+            count("pauses");
+            instance.tasks.pausedUntil = until;
+        }
+    }
+
+    private void harmCalmly() {
+        if (random.nextBoolean()) {
+            kill(instances.get(random.nextInt(INSTANCES)));
+        } else if (actors.now() > outageUntil + LEASE) {
+            outageUntil = actors.now() + upTo(2 * LEASE);
+            say("the database is down until", outageUntil / 1_000_000);
+            count("outages");
+        }
+    }
+
+    /** A new process takes its place. */
+    void kill(SimulatedInstance instance) {
+        say(instance, "is killed");
+        count("kills");
+        instance.close();
+        instances.set(instances.indexOf(instance), new SimulatedInstance(this, started++));
+    }
+
+    boolean isAlive(String owner) {
+        return !owner.isEmpty() && instances.stream().anyMatch(instance -> instance.owner.equals(owner));
+    }
+
+    /** Lets the database do something after its client has given up. It never takes as long as the retention. */
+    void later(Runnable action) {
+        pending++;
+        actors.start(actors.world, upTo(random.nextBoolean() ? LEASE / 10 : 2 * LEASE), () -> {
+            pending--;
+            try {
+                action.run();
+            } catch (SimulatedJournal.NoAnswerException blocked) {
+                say("a late statement fails");
+            }
+        });
+    }
+
+    long upTo(long nanos) {
+        return (long) (random.nextDouble() * nanos);
+    }
+
+    void count(String event) {
+        counts.merge(event, 1, Integer::sum);
+    }
+
+    void say(@Nullable Object... words) {
+        if (trace != null) {
+            trace.append(actors.now() / 1_000_000);
+            Arrays.stream(words).forEach(word -> trace.append(' ').append(inShort(word)));
+            trace.append('\n');
+        }
+    }
+
+    private static Object inShort(@Nullable Object value) {
+        if (value instanceof List<?> list) {
+            return list.stream().map(JournalWalk::inShort).toList();
+        }
+        if (value instanceof Change change) {
+            return change.kind() + " " + change.step().id();
+        }
+        if (value instanceof End end) {
+            return (end.isSuccess() ? "success " : "abort ") + end.stepId() + end.excluded();
+        }
+        if (value instanceof StoredStep step) {
+            return step.id() + " " + step.progress().state() + " " + inShort(step.end());
+        }
+        return String.valueOf(value);
+    }
+
+    /** Replaces the random ids: {@code o1/0a/02} is the third step of the tenth attempt of the second owner. */
+    static String withShortIds(CharSequence trace) {
+        Map<String, Integer> owners = new HashMap<>();
+        return OWNER.matcher(trace).replaceAll(id -> {
+            owners.putIfAbsent(id.group(1), owners.size());
+            return "o" + owners.get(id.group(1))
+                    + (id.group(2) == null ? "" : "/" + id.group(2))
+                    + (id.group(3) == null ? "" : "/" + id.group(3));
+        });
+    }
+}

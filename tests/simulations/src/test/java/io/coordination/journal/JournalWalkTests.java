@@ -1,0 +1,92 @@
+package io.coordination.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.fail;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import io.coordination.Mutation;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.slf4j.LoggerFactory;
+
+/** {@code -Dwalk.seeds=N} runs more walks than the default, and {@code -Dwalk.seed=N} runs one and prints its trace. */
+class JournalWalkTests {
+
+    private static final int SEEDS = Integer.getInteger("walk.seeds", 100);
+    private static final Logger LOG = (Logger) LoggerFactory.getLogger("io.coordination.operation");
+
+    @BeforeAll
+    static void prepareTheShippedCode() {
+        SimulatedInstance.VIRTUAL_WAITS.install();
+        LOG.setLevel(Level.OFF);
+    }
+
+    @AfterAll
+    static void restoreTheShippedCode() {
+        SimulatedInstance.VIRTUAL_WAITS.uninstall();
+        LOG.setLevel(null);
+    }
+
+    @Test
+    void eachStepIsKeptUndoneOrStuckAndNoSuccessIsUndone() {
+        Long one = Long.getLong("walk.seed");
+        Map<String, Integer> counts = walk(one == null ? LongStream.range(0, SEEDS) : LongStream.of(one));
+        if (one != null) {
+            System.out.println(trace(one));
+            return;
+        }
+
+        assertThat(Stream.of(
+                        "kills",
+                        "pauses",
+                        "wrong suspicions",
+                        "checks of a lock",
+                        "late calls",
+                        "lost answers",
+                        "partial successes"))
+                .allSatisfy(event -> assertThat(counts.get(event)).as(event).isGreaterThan(SEEDS));
+        assertThat(Stream.of("disconnections", "unknown commits", "repeated attempts", "stored results"))
+                .allSatisfy(event -> assertThat(counts.get(event)).as(event).isGreaterThan(SEEDS / 3));
+        assertThat(Stream.of("outages", "stuck", "stuck after crashes", "recoveries for a duplicate"))
+                .allSatisfy(event -> assertThat(counts.get(event)).as(event).isPositive());
+    }
+
+    private static Map<String, Integer> walk(LongStream seeds) {
+        Map<String, Integer> counts = new TreeMap<>();
+        seeds.forEach(seed -> {
+            Throwable violation = catchThrowable(new JournalWalk(seed, counts, null)::run);
+            if (violation != null) {
+                fail(violation.getMessage() + "\nReproduce with -Dwalk.seed=" + seed + "\n" + trace(seed), violation);
+            }
+        });
+        return counts;
+    }
+
+    @Test
+    void theSameSeedGivesTheSameTrace() {
+        for (long seed = 0; seed < 4; seed++) {
+            assertThat(trace(seed)).contains("takes effect").isEqualTo(trace(seed));
+        }
+    }
+
+    private static String trace(long seed) {
+        StringBuilder trace = new StringBuilder();
+        Throwable unused = catchThrowable(new JournalWalk(seed, new TreeMap<>(), trace)::run);
+        return JournalWalk.withShortIds(trace);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("io.coordination.journal.JournalMutations#all")
+    void aWeakenedRuleIsNoticed(Mutation mutation) {
+        mutation.assertNoticedWithin(1_000, seed -> new JournalWalk(seed, new TreeMap<>(), null).run());
+    }
+}

@@ -1,0 +1,200 @@
+package io.coordination.journal;
+
+import io.coordination.journal.WalkStep.Flaw;
+import io.coordination.journal.WalkStep.Kind;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import io.coordination.operation.Operation;
+import io.coordination.operation.OperationContext;
+import io.coordination.operation.RollbackContext;
+import io.coordination.operation.WhenDuplicate;
+import java.time.Duration;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/** The application of an instance: random callers, bodies and rollbacks. A step's name is its argument and its result. */
+final class Sagas {
+
+    private static final Resource LOCK = Resource.of("stock", "");
+
+    /** The lease is shorter than that of the journal, so the next holder takes over from owners that count as alive. */
+    private static final LockOptions LOCK_OPTIONS =
+            LockOptions.defaults().withLease(Duration.ofSeconds(4)).withWaitAtMost(Duration.ZERO);
+
+    private final JournalWalk walk;
+    private final SimulatedInstance instance;
+    private final Invariants invariants;
+    private final Random random;
+    private final DurableOperation<String, String> charge;
+    private final DurableOperation<String, String> note;
+
+    Sagas(JournalWalk walk, SimulatedInstance instance) {
+        this.walk = walk;
+        this.instance = instance;
+        this.invariants = walk.invariants;
+        this.random = walk.random;
+        charge = instance.durable
+                .define("charge", String.class, String.class)
+                .rollback(this::undo)
+                .lockNames(LOCK.name())
+                .register();
+        note = instance.durable.define("note", String.class, String.class).register();
+    }
+
+    /** Calls an outermost operation, sometimes in a transaction of the caller. */
+    void call() {
+        WalkStep root = newStep(null);
+        try {
+            if (random.nextInt(4) > 0) {
+                String result = execute(root);
+                instance.ensureAlive();
+                invariants.answered(root, result);
+            } else {
+                callInTransaction(root);
+            }
+        } catch (Exception failure) {
+            walk.say(instance, root, "throws", failure.getClass().getSimpleName());
+            if (failure instanceof DurableOperationException refusal) {
+                walk.count(refusal.reason().name());
+            }
+        }
+    }
+
+    private void callInTransaction(WalkStep root) throws Exception {
+        boolean canWrite = random.nextInt(4) > 0;
+        Callable<Boolean> work = () -> {
+            tryToExecute(root);
+            failSometimes();
+            return true;
+        };
+        boolean unused = new SimulatedTransaction(walk, instance, canWrite).run(work, () -> {
+            if (canWrite && root.hasReturned) {
+                invariants.committed(root);
+            }
+        });
+    }
+
+    private WalkStep newStep(@Nullable WalkStep outer) {
+        int dice = random.nextInt(10);
+        Kind kind = dice == 0 ? Kind.WITHOUT_ROLLBACK : dice == 1 && outer == null ? Kind.PLAIN : Kind.DURABLE;
+        String id = kind != Kind.PLAIN && random.nextInt(3) == 0
+                ? (outer == null ? "order-" : "item-") + kind + "-" + random.nextInt(3)
+                : null;
+        Flaw flaw = random.nextInt(40) == 0 ? Flaw.FAILS : random.nextInt(150) == 0 ? Flaw.KILLS : Flaw.NONE;
+        WalkStep step = invariants.add(name -> new WalkStep(name, instance, outer, kind, id, flaw));
+        step.usesAttemptId = kind != Kind.DURABLE || random.nextBoolean();
+        step.isLocked = outer == null ? !walk.isCalm && random.nextInt(4) == 0 : outer.isLocked;
+        return step;
+    }
+
+    private String execute(WalkStep step) throws InterruptedException {
+        Operation<String> operation = switch (step.kind) {
+            case DURABLE -> charge.of(step.name, context -> body(step, context));
+            case WITHOUT_ROLLBACK -> note.of(step.name, context -> body(step, context));
+            case PLAIN -> Operation.of("plain", context -> body(step, context));
+        };
+        if (step.isLocked && step.outer == null) {
+            operation = operation.withLock(LOCK, LOCK_OPTIONS);
+        }
+        // The wait for a call of the same executor would block outside of the virtual time
+        boolean joins = step.operationId != null
+                && random.nextBoolean()
+                && instance.executor.find(step.operationId).isEmpty();
+        Duration timeout = Duration.ofSeconds(random.nextInt(5) == 0 ? 1 : joins ? 10 : 1_000);
+        int retries = random.nextInt(6) == 0 ? 1 : 0;
+        operation = operation.withOptions(options -> options.withTimeout(timeout)
+                .withRetries(retries, Duration.ofMillis(100))
+                .withRollbackAttempts(2)
+                .withWhenDuplicate(joins ? WhenDuplicate.JOIN : WhenDuplicate.REJECT));
+        String result =
+                instance.executor.execute(step.operationId == null ? operation : operation.withId(step.operationId));
+        step.hasReturned = true;
+        return result;
+    }
+
+    /** The calling code catches every other failure. */
+    private void tryToExecute(WalkStep step) throws InterruptedException {
+        try {
+            Object unused = execute(step);
+        } catch (RuntimeException failure) {
+            if (random.nextBoolean()) {
+                throw failure;
+            }
+            walk.count("caught failures");
+        }
+    }
+
+    private String body(WalkStep step, OperationContext context) throws Exception {
+        instance.ensureAlive();
+        if (step.isLocked && step.outer == null && context.attempt() == 1) {
+            context.lease().orElseThrow().ensureHeld();
+            invariants.holdsLock(step);
+        }
+        if (step.kind != Kind.PLAIN) {
+            invariants.begins(step, step.usesAttemptId ? context.attemptId() : step.writtenId);
+        }
+        Callable<String> work = () -> {
+            work(step);
+            instance.durable.succeedWithTransaction(step.name);
+            return step.name;
+        };
+        if (instance.transaction.get() == null && random.nextInt(3) == 0) {
+            return new SimulatedTransaction(walk, instance, true).run(work, () -> invariants.committed(step));
+        }
+        work(step);
+        return step.name;
+    }
+
+    private void work(WalkStep step) throws InterruptedException {
+        takeEffect(step);
+        int most = step.outer == null ? 3 : step.outer.outer == null && random.nextInt(4) == 0 ? 2 : 0;
+        for (int left = random.nextInt(most + 1); left > 0; left--) {
+            tryToExecute(newStep(step));
+        }
+        if (random.nextBoolean()) {
+            takeEffect(step);
+        }
+        failSometimes();
+    }
+
+    /** A call of a remote system. */
+    private void takeEffect(WalkStep step) {
+        instance.proceed();
+        walk.say(instance, step, "takes effect");
+        step.effects++;
+        instance.proceed();
+    }
+
+    private void failSometimes() {
+        if (random.nextInt(7) == 0) {
+            throw new IllegalStateException("declined");
+        }
+    }
+
+    private void undo(String argument, RollbackContext context) {
+        instance.ensureAlive();
+        WalkStep step = invariants.find(argument);
+        boolean isRecovery = argument.startsWith(StoredText.MARK);
+        walk.say(instance, "undoes", argument);
+        walk.count(isRecovery ? "recovered steps" : "own rollbacks");
+        invariants.undoes(step, instance, context, isRecovery);
+        int effects = step.effects;
+        try {
+            if (step.flaw == Flaw.KILLS && walk.hasFlaws) {
+                walk.kill(instance);
+            }
+            instance.proceed();
+            if (step.flaw == Flaw.FAILS && walk.hasFlaws || walk.strikes(8)) {
+                walk.count("failed rollbacks");
+                throw new IllegalStateException("no refund");
+            }
+            step.undoneEffects = Math.max(step.undoneEffects, effects);
+            instance.proceed();
+        } finally {
+            if (step.undoneBy == instance) {
+                step.undoneBy = null;
+            }
+        }
+    }
+}

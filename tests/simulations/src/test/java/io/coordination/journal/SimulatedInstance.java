@@ -1,0 +1,199 @@
+package io.coordination.journal;
+
+import io.coordination.Mutant;
+import io.coordination.Transactions;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.LockManagerBuilder;
+import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.operation.OperationExecutorBuilder;
+import io.coordination.operation.OperationSurroundings;
+import io.coordination.time.Moment;
+import io.coordination.time.Scheduler;
+import io.coordination.time.TimeSource;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/** A process with the shipped executor and the shipped durable operations, whose threads are {@link Actors}. */
+final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroundings.Surrounding {
+
+    /** Lets the shipped code wait in virtual time. It must be installed while a walk runs. */
+    static final Mutant VIRTUAL_WAITS = Mutant.of(
+                    JournalContext.class,
+                    "void sleep(Duration pause) throws InterruptedException {",
+                    "$0 if (scheduler instanceof SimulatedInstance it) { it.sleep(pause.toNanos()); it.ensureAlive(); return; }")
+            .and(
+                    Owner.class,
+                    "boolean awaitLeft(String attempt, Duration timeout) throws InterruptedException {",
+                    "$0 if (context.scheduler() instanceof SimulatedInstance it) return it.await(atWork.get(attempt), timeout);");
+
+    /** Ends the threads of a dead process. They can no longer change anything. */
+    static final class KilledException extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        KilledException() {
+            super("killed", null, false, false);
+        }
+    }
+
+    final Actors.Group tasks = new Actors.Group();
+    final ThreadLocal<SimulatedTransaction> transaction = new ThreadLocal<>();
+    final SimulatedJournal journal;
+    final AtomicOperationExecutor executor;
+    final DurableOperations durable;
+    final Sagas sagas;
+
+    /** Its id in the journal, from its first renewal on. */
+    String owner = "";
+
+    long disconnectedUntil;
+
+    private final JournalWalk walk;
+    private final int number;
+    private final DistributedLockManager locks;
+
+    SimulatedInstance(JournalWalk walk, int number) {
+        this.walk = walk;
+        this.number = number;
+        journal = new SimulatedJournal(walk, this);
+        JournalSettings settings = new JournalSettings(
+                Duration.ofNanos(JournalWalk.LEASE),
+                walk.hasLongRetention ? Duration.ofDays(1) : Duration.ofNanos(JournalWalk.RETENTION),
+                1_000,
+                1_000,
+                Duration.ofSeconds(1),
+                Duration.ofSeconds(8));
+        StoredText codec = new StoredText(() -> walk.strikes(30));
+        durable = new DurableOperations(new JournalContext(
+                settings,
+                () -> journal,
+                () -> codec,
+                this::executor,
+                this::locks,
+                List::of,
+                this::execute,
+                this,
+                this));
+        locks = new LockManagerBuilder()
+                .nodeId("i" + number)
+                .store(walk.lockStore)
+                .guard(durable.leaseGuard())
+                .timeSource(this)
+                .scheduler(this)
+                .executor(this::execute)
+                .build();
+        executor = new OperationExecutorBuilder()
+                .concurrency(1_000)
+                .locks(locks)
+                .timeSource(this)
+                .scheduler(this)
+                .workers(this::execute)
+                .callbacks(Runnable::run)
+                .surroundings((id, operation) -> this)
+                .build();
+        sagas = new Sagas(walk, this);
+        durable.startRecovery();
+    }
+
+    private AtomicOperationExecutor executor() {
+        return executor;
+    }
+
+    private DistributedLockManager locks() {
+        return locks;
+    }
+
+    /** A call that needs an id or a lock blocks until a worker has undone an earlier one. So it does that itself, outside of its transaction. */
+    private void execute(Runnable task) {
+        Class<?> origin = task.getClass().getNestHost();
+        if (origin != Recovery.class && origin != LockGuard.class
+                || executor.current().isEmpty()) {
+            walk.actors.start(tasks, 0, task);
+            return;
+        }
+        walk.count(origin == Recovery.class ? "recoveries for a duplicate" : "checks of a lock");
+        SimulatedTransaction callers = transaction.get();
+        transaction.remove();
+        task.run();
+        transaction.set(callers);
+    }
+
+    /** The executor blocks until the pause before a retry is over. So that time passes here. */
+    @Override
+    public Scheduled at(long nanos, Runnable task) {
+        if (task.getClass().getNestHost().getSimpleName().equals("CallRunner")) {
+            sleep(nanos - nanos());
+            task.run();
+            return () -> {};
+        }
+        AtomicBoolean isCancelled = new AtomicBoolean();
+        walk.actors.start(tasks, nanos - nanos(), () -> {
+            if (!isCancelled.get()) {
+                task.run();
+            }
+        });
+        return () -> isCancelled.set(true);
+    }
+
+    void sleep(long nanos) {
+        walk.actors.sleep(tasks, nanos);
+    }
+
+    boolean await(@Nullable Future<?> future, Duration timeout) {
+        long deadline = nanos() + timeout.toNanos();
+        while (future != null && !future.isDone() && nanos() < deadline) {
+            sleep(timeout.toNanos() / 10);
+        }
+        return future == null || future.isDone();
+    }
+
+    /** The point between two actions of a task, where time passes and the process may be paused or killed. */
+    void proceed() {
+        ensureAlive();
+        if (walk.strikes(100)) {
+            walk.harm(this);
+            sleep(0);
+        } else if (walk.random.nextInt(4) == 0) {
+            sleep(walk.upTo(JournalWalk.LEASE / 30));
+        }
+        ensureAlive();
+    }
+
+    void ensureAlive() {
+        if (tasks.isDead) {
+            throw new KilledException();
+        }
+    }
+
+    boolean isDisconnected() {
+        return tasks.isDead || Math.max(disconnectedUntil, walk.outageUntil) > nanos();
+    }
+
+    @Override
+    public Moment now() {
+        return new Moment(walk.actors.now(), walk.actors.now() / 1_000);
+    }
+
+    @Override
+    public OperationSurroundings.Scope enter() {
+        return OperationSurroundings.Scope.NONE;
+    }
+
+    @Override
+    public Transactions transactions() {
+        return ended -> transaction.get() == null ? null : transaction.get().join(ended);
+    }
+
+    @Override
+    public void close() {
+        tasks.isDead = true;
+    }
+
+    @Override
+    public String toString() {
+        return "i" + number;
+    }
+}

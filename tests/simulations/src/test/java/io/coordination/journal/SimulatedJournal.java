@@ -1,0 +1,164 @@
+package io.coordination.journal;
+
+import io.coordination.lock.Resource;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The connection of one instance to the tables. Calls take time, fail, or land after they have failed. */
+record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements Journal {
+
+    /** Has no stack trace, as walks throw thousands. */
+    static final class NoAnswerException extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        NoAnswerException() {
+            super("no answer", null, false, false);
+        }
+    }
+
+    /** Other tasks run before and after the statement, and a fault may strike there. */
+    <T> T call(String name, Object subject, Supplier<T> statement) {
+        return call(name, subject, 20, statement);
+    }
+
+    /** For a call that may decide a success. Most rules matter only there, so it meets more faults. */
+    <T> T decide(String name, Object subject, Supplier<T> statement) {
+        instance.ensureAlive();
+        if (walk.strikes(20)) {
+            walk.harm(instance);
+            instance.sleep(0);
+        }
+        return call(name, subject, 4, statement);
+    }
+
+    private <T> T call(String name, Object subject, int failsOnceIn, Supplier<T> statement) {
+        instance.proceed();
+        if (instance.isDisconnected()) {
+            throw new NoAnswerException();
+        }
+        Supplier<T> traced = () -> {
+            T answer = statement.get();
+            walk.say(instance, name, subject, "->", answer);
+            return answer;
+        };
+        if (walk.strikes(failsOnceIn)) {
+            leaveUnanswered(traced::get);
+            walk.say(instance, "gets no answer to", name, subject);
+            instance.proceed();
+            throw new NoAnswerException();
+        }
+        T answer = traced.get();
+        instance.proceed();
+        return answer;
+    }
+
+    private void leaveUnanswered(Runnable statement) {
+        switch (walk.random.nextInt(4)) {
+            case 0 -> walk.count("lost calls");
+            case 1 -> {
+                walk.count("lost answers");
+                statement.run();
+            }
+            default -> {
+                walk.count("late calls");
+                walk.later(statement);
+            }
+        }
+    }
+
+    /** Most calls are polls. They are quick and untraced, unless the instance is disconnected. */
+    private <T> T poll(Supplier<T> statement) {
+        instance.ensureAlive();
+        if (instance.isDisconnected()) {
+            throw new NoAnswerException();
+        }
+        return statement.get();
+    }
+
+    @Override
+    public void renew(String owner, Duration lease) {
+        instance.owner = owner;
+        Supplier<Boolean> renewal = () -> walk.tables.renew(owner, lease);
+        boolean unused = walk.strikes(20) ? call("renew", "", renewal) : poll(renewal);
+    }
+
+    @Override
+    public String begin(Intent intent, String owner) {
+        return call("begin", List.of(intent.id(), intent.arguments()), () -> walk.tables.begin(intent, owner));
+    }
+
+    @Override
+    public @Nullable String stepWithId(String name, String operationId) {
+        return call("find", operationId, () -> walk.tables.stepWithId(name, operationId));
+    }
+
+    @Override
+    public @Nullable End end(End end) {
+        Supplier<End> insert = () -> walk.tables.end(end, instance.owner);
+        boolean isVerdict = end.stepId().equals(Intent.idOf(Intent.attemptOf(end.stepId()), 0));
+        return isVerdict && end.isSuccess() ? decide("end", end, insert) : call("end", end, insert);
+    }
+
+    @Override
+    public boolean isEnding(String stepId) {
+        return call("probe", stepId, () -> walk.tables.isEnding(stepId));
+    }
+
+    @Override
+    public @Nullable Transaction transaction() {
+        return instance.transaction.get();
+    }
+
+    @Override
+    public @Nullable StoredStep step(String stepId) {
+        return call("read", stepId, () -> walk.tables.step(stepId));
+    }
+
+    @Override
+    public List<StoredStep> steps(String attempt) {
+        return call("read all", attempt, () -> walk.tables.steps(attempt));
+    }
+
+    @Override
+    public boolean replace(String rootId, Progress expected, Progress next) {
+        return call("replace", List.of(rootId, next), () -> walk.tables.replace(rootId, expected, next));
+    }
+
+    @Override
+    public void write(List<Change> changes) {
+        boolean unused = call("write", changes, () -> walk.tables.write(changes));
+    }
+
+    @Override
+    public List<String> attemptsUnder(Collection<Resource> locks) {
+        return call("look under", locks, () -> walk.tables.attemptsUnder(locks));
+    }
+
+    /** One page is enough for a walk. */
+    @Override
+    public Map<String, String> due(Progress.State state, String owner, String after, int maximum) {
+        return poll(() -> walk.tables.due(state, owner));
+    }
+
+    @Override
+    public Survey survey() {
+        return poll(() -> new Survey(Set.of(), 0, 0, 0));
+    }
+
+    @Override
+    public List<String> stuck(int maximum) {
+        return poll(walk.tables::stuck);
+    }
+
+    @Override
+    public boolean cleanUp() {
+        boolean unused = poll(walk.tables::deleteStepsWithoutRoot);
+        return !(walk.hasLongRetention && walk.hasFlaws) && poll(walk.tables::deleteExpiredSteps);
+    }
+}

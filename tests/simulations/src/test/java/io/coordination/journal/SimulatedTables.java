@@ -1,0 +1,238 @@
+package io.coordination.journal;
+
+import io.coordination.lock.Resource;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The tables of the journal. Each method is one transaction. Rows keep the order of their insertion, as their ids are random. */
+final class SimulatedTables {
+
+    private static final class Row {
+        Intent intent;
+        Progress progress;
+        long dueAt;
+
+        Row(Intent intent, String owner) {
+            this.intent = intent;
+            this.progress = progress(intent.isRoot() ? Progress.State.OPEN : Progress.State.NESTED, owner);
+        }
+
+        boolean isOpenRoot() {
+            return intent.isRoot() && progress.state() != Progress.State.CLOSED;
+        }
+    }
+
+    private record Uncommitted(End end, Object transaction) {}
+
+    private final Actors time;
+    private final Invariants invariants;
+    private final Map<String, Row> rows = new LinkedHashMap<>();
+    private final Map<String, End> ends = new LinkedHashMap<>();
+    private final Map<String, Uncommitted> uncommitted = new LinkedHashMap<>();
+    private final Map<String, Long> leases = new HashMap<>();
+
+    SimulatedTables(Actors time, Invariants invariants) {
+        this.time = time;
+        this.invariants = invariants;
+    }
+
+    private static Progress progress(Progress.State state, String owner) {
+        return new Progress(state, owner, 0, 0, "", Duration.ZERO);
+    }
+
+    boolean renew(String owner, Duration lease) {
+        leases.put(owner, time.now() + lease.toNanos());
+        return true;
+    }
+
+    String begin(Intent intent, String owner) {
+        String holder = intent.hasId() ? stepWithId(intent.name(), intent.operationId()) : null;
+        if (holder == null) {
+            rows.putIfAbsent(intent.id(), new Row(intent, owner));
+            invariants.inserted(intent);
+        }
+        return holder == null ? intent.id() : holder;
+    }
+
+    @Nullable
+    String stepWithId(String name, String operationId) {
+        return ids(row -> row.intent.hasId()
+                        && row.intent.name().equals(name)
+                        && row.intent.operationId().equals(operationId))
+                .findFirst()
+                .orElse(null);
+    }
+
+    @Nullable
+    End end(End end, String writer) {
+        if (!isEnding(end.stepId()) && !ends.containsKey(end.stepId())) {
+            commit(end, writer);
+        }
+        return ends.get(end.stepId());
+    }
+
+    private void commit(End end, String writer) {
+        ends.put(end.stepId(), end);
+        Row row = rows.get(end.stepId());
+        if (row != null && row.intent.isRoot()) {
+            invariants.decided(end, writer, row.progress.owner());
+        }
+    }
+
+    boolean endIn(Object transaction, End end) {
+        if (isEnding(end.stepId())) {
+            throw new SimulatedJournal.NoAnswerException();
+        }
+        return !ends.containsKey(end.stepId())
+                && uncommitted.put(end.stepId(), new Uncommitted(end, transaction)) == null;
+    }
+
+    void commit(Object transaction, String writer) {
+        uncommitted.values().stream()
+                .filter(each -> each.transaction().equals(transaction))
+                .forEach(each -> commit(each.end(), writer));
+        rollBack(transaction);
+    }
+
+    void rollBack(Object transaction) {
+        uncommitted.values().removeIf(each -> each.transaction().equals(transaction));
+    }
+
+    boolean isEnding(String stepId) {
+        return uncommitted.containsKey(stepId);
+    }
+
+    @Nullable
+    StoredStep step(String id) {
+        Row row = rows.get(id);
+        if (row == null) {
+            return null;
+        }
+        Duration dueIn = Duration.ofNanos(Math.max(0, row.dueAt - time.now()));
+        Progress progress = row.progress.delayed(row.progress.problem(), dueIn);
+        return new StoredStep(row.intent, ends.get(id), progress, isAlive(progress.owner()), "node", Instant.EPOCH);
+    }
+
+    private boolean isAlive(String owner) {
+        return leases.getOrDefault(owner, 0L) > time.now();
+    }
+
+    List<StoredStep> steps(String attempt) {
+        return ids(row -> row.intent.id().startsWith(attempt))
+                .sorted()
+                .map(this::step)
+                .toList();
+    }
+
+    boolean replace(String rootId, Progress expected, Progress next) {
+        Row row = rows.get(rootId);
+        boolean isExpected = row != null
+                && row.progress.state() == expected.state()
+                && row.progress.owner().equals(expected.owner())
+                && row.progress.tries() == expected.tries();
+        if (isExpected) {
+            row.progress = next;
+            row.dueAt = time.now() + next.dueIn().toNanos();
+        }
+        return isExpected;
+    }
+
+    boolean write(List<Change> changes) {
+        for (Change change : changes) {
+            String id = change.step().id();
+            Row row = rows.get(id);
+            if (change.kind() == Change.Kind.DELETE) {
+                delete(id);
+            } else if (row != null && change.kind() == Change.Kind.UNDONE) {
+                row.intent = row.intent.copy(id, row.intent.hasId() && row.intent.isRoot(), false);
+            } else if (row != null) {
+                boolean keepsId = row.intent.hasId() && change.kind() == Change.Kind.KEEP;
+                row.intent = row.intent.copy(id, keepsId, row.intent.hasRollback());
+                row.progress = progress(Progress.State.CLOSED, "");
+                row.dueAt = time.now() + JournalWalk.RETENTION;
+            }
+        }
+        return true;
+    }
+
+    private void delete(String id) {
+        rows.remove(id);
+        ends.remove(id);
+    }
+
+    Map<String, String> due(Progress.State state, String owner) {
+        Map<String, String> owners = new LinkedHashMap<>();
+        rows.forEach((id, row) -> {
+            String its = row.progress.owner();
+            if (row.progress.state() == state && row.dueAt <= time.now() && (its.equals(owner) || !isAlive(its))) {
+                owners.put(id, its);
+            }
+        });
+        return owners;
+    }
+
+    List<String> stuck() {
+        return ids(row -> row.isOpenRoot() && !row.progress.problem().isEmpty()).toList();
+    }
+
+    List<String> attemptsUnder(Collection<Resource> locks) {
+        List<String> attempts = new ArrayList<>();
+        ids(row -> row.progress.state() != Progress.State.CLOSED && !Collections.disjoint(row.intent.locks(), locks))
+                .map(Intent::attemptOf)
+                .distinct()
+                .forEach(attempt -> {
+                    End verdict = ends.get(Intent.idOf(attempt, 0));
+                    if (verdict == null
+                            || !verdict.isSuccess()
+                            || !verdict.excluded().isEmpty()) {
+                        attempts.add(0, attempt);
+                    }
+                });
+        return attempts;
+    }
+
+    boolean deleteStepsWithoutRoot() {
+        return deleteAll(row -> row.progress.state() == Progress.State.NESTED && !hasOpenRoot(row));
+    }
+
+    boolean deleteExpiredSteps() {
+        return deleteAll(row -> row.progress.state() == Progress.State.CLOSED && row.dueAt < time.now());
+    }
+
+    /** Returns whether more are left. */
+    private boolean deleteAll(Predicate<Row> which) {
+        ids(which).toList().forEach(this::delete);
+        return false;
+    }
+
+    private boolean hasOpenRoot(Row step) {
+        Row root = rows.get(Intent.idOf(Intent.attemptOf(step.intent.id()), 0));
+        return root != null && root.isOpenRoot();
+    }
+
+    boolean hasOpenAttempts() {
+        return rows.values().stream().anyMatch(Row::isOpenRoot);
+    }
+
+    boolean hasSteps() {
+        return !rows.isEmpty();
+    }
+
+    boolean hasEnds() {
+        return !ends.isEmpty();
+    }
+
+    private Stream<String> ids(Predicate<Row> which) {
+        return rows.values().stream().filter(which).map(row -> row.intent.id());
+    }
+}

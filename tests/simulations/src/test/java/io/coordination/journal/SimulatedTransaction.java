@@ -1,0 +1,125 @@
+package io.coordination.journal;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A transaction of the application, which calls its checks and listeners in the order of the starter. */
+final class SimulatedTransaction implements Journal.Transaction {
+
+    private final JournalWalk walk;
+    private final SimulatedInstance instance;
+    private final boolean canWrite;
+    private final List<Runnable> checks = new ArrayList<>();
+    private final Deque<Consumer<Boolean>> listeners = new ArrayDeque<>();
+    private @Nullable End withCommit;
+    private Consumer<Commit> sent = answer -> {};
+    private boolean isOver;
+    private boolean isCommitted;
+    private boolean isOpenInDatabase = true;
+
+    SimulatedTransaction(JournalWalk walk, SimulatedInstance instance, boolean canWrite) {
+        this.walk = walk;
+        this.instance = instance;
+        this.canWrite = canWrite;
+    }
+
+    /** @param committed runs when the database commits, which may be after this method has thrown */
+    <T> T run(Callable<T> work, Runnable committed) throws Exception {
+        instance.transaction.set(this);
+        Commit answer = null;
+        try {
+            T result = work.call();
+            checks.forEach(Runnable::run);
+            isOver = true;
+            instance.durable.ensureNotAborted();
+            answer = Commit.UNANSWERED;
+            isCommitted = instance.journal.decide("commit", String.valueOf(withCommit), () -> commit(committed));
+            answer = isCommitted ? Commit.CONFIRMED : Commit.REFUSED;
+            if (!isCommitted) {
+                throw new IllegalStateException("duplicate key");
+            }
+            return result;
+        } finally {
+            isOver = true;
+            instance.transaction.remove();
+            if (answer != null) {
+                sent.accept(answer);
+            }
+            if (answer == Commit.UNANSWERED) {
+                walk.count("unknown commits");
+                // Usually after a late commit
+                walk.later(() -> walk.later(this::rollBack));
+            } else if (instance.isDisconnected()) {
+                walk.later(this::rollBack);
+            } else {
+                rollBack();
+            }
+            while (!listeners.isEmpty()) {
+                listeners.pop().accept(answer != null);
+            }
+        }
+    }
+
+    private boolean commit(Runnable committed) {
+        if (!isOpenInDatabase || withCommit != null && !walk.tables.endIn(this, withCommit)) {
+            return false;
+        }
+        isOpenInDatabase = false;
+        walk.tables.commit(this, instance.owner);
+        committed.run();
+        return true;
+    }
+
+    private void rollBack() {
+        isOpenInDatabase = false;
+        walk.tables.rollBack(this);
+    }
+
+    Runnable join(Consumer<Boolean> ended) {
+        listeners.push(ended);
+        return () -> listeners.remove(ended);
+    }
+
+    @Override
+    public boolean canWrite() {
+        return canWrite;
+    }
+
+    /** A failure ends only the statement, as on MariaDB. */
+    @Override
+    public boolean end(End end) {
+        return instance.journal.decide("end in transaction", end, () -> !isOver && walk.tables.endIn(this, end));
+    }
+
+    @Override
+    public boolean endWithCommit(End end, Consumer<Commit> listener) {
+        withCommit = end;
+        sent = listener;
+        return true;
+    }
+
+    @Override
+    public void beforeCommit(Runnable check) {
+        checks.add(check);
+    }
+
+    @Override
+    public boolean isOver() {
+        return isOver;
+    }
+
+    @Override
+    public boolean isCommitted() {
+        return isCommitted;
+    }
+
+    @Override
+    public boolean isRolledBackToSavepoint() {
+        return false;
+    }
+}

@@ -1,0 +1,37 @@
+package io.coordination.journal;
+
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores one text, and marks it when it is read. So a rollback knows that it belongs to a recovery. All calls have the same fingerprint.
+ *
+ * @param fails whether a value cannot be read now, as in another version of the application
+ */
+record StoredText(BooleanSupplier fails) implements ValueCodec {
+
+    static final String MARK = "stored ";
+
+    @Override
+    public void requireReadable(Type type) {}
+
+    @Override
+    public String write(List<? extends @Nullable Object> values, List<Type> types) {
+        return String.valueOf(values.get(0));
+    }
+
+    @Override
+    public List<@Nullable Object> read(String text, List<Type> types) {
+        if (fails.getAsBoolean()) {
+            throw new IllegalArgumentException("unreadable");
+        }
+        return List.of(MARK + text);
+    }
+
+    @Override
+    public String fingerprint(List<? extends @Nullable Object> values) {
+        return "same";
+    }
+}
