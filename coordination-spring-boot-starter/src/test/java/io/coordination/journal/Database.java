@@ -1,0 +1,50 @@
+package io.coordination.journal;
+
+import io.coordination.jdbc.MariaDb;
+import io.coordination.stomp.FreePort;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.net.URI;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import org.h2.tools.Server;
+
+/** Database servers that instances reach over TCP. Each ends with the JVM. */
+enum Database {
+    POSTGRESQL("jdbc:postgresql://localhost:%d/postgres?user=postgres") {
+        @Override
+        int start() throws IOException {
+            return EmbeddedPostgres.start().getPort();
+        }
+    },
+    MARIADB("jdbc:mariadb://localhost:%d/coordination?user=root&createDatabaseIfNotExist=true") {
+        @Override
+        int start() {
+            return URI.create(MariaDb.start().getUrl().substring("jdbc:".length()))
+                    .getPort();
+        }
+    },
+    H2("jdbc:h2:tcp://localhost:%d/mem:journal;USER=sa") {
+        @Override
+        int start() throws SQLException {
+            DriverManager.getConnection("jdbc:h2:mem:journal;USER=sa;DB_CLOSE_DELAY=-1")
+                    .close();
+            return Server.createTcpServer("-tcpPort", String.valueOf(FreePort.find()), "-tcpDaemon")
+                    .start()
+                    .getPort();
+        }
+    };
+
+    private final String url;
+
+    Database(String url) {
+        this.url = url;
+    }
+
+    /** Returns the port. */
+    abstract int start() throws IOException, SQLException;
+
+    String url(int port) {
+        return url.formatted(port);
+    }
+}

@@ -1,0 +1,102 @@
+package io.coordination.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.coordination.journal.DurableOperationException.Reason;
+import io.coordination.journal.Script.Undo;
+import io.coordination.journal.Shop.Order;
+import io.coordination.journal.Shop.Receipt;
+import org.junit.jupiter.api.Test;
+
+/** Instances of different versions. Each test registers its own operation from code, differently on each instance. */
+abstract class DeploymentCases extends Scenario {
+
+    private final String name = "old-" + order.id();
+
+    /** The order of another version. */
+    record NumberedOrder(long id) {}
+
+    private <A> DurableOperationBuilder<A, Receipt> define(Instance instance, String as, Class<A> argumentType) {
+        return instance.durable
+                .define(as, argumentType, Receipt.class)
+                .rollback((argument, context) ->
+                        script.undos.add(new Undo(instance.node, as, (Order) argument, context)));
+    }
+
+    private Receipt call(Instance instance, DurableOperation<Order, Receipt> operation) throws InterruptedException {
+        return instance.operations.execute(operation
+                .of(order, context -> {
+                    script.reach(instance.node + " charges");
+                    return new Receipt(order, instance.node, "");
+                })
+                .withId(order.id()));
+    }
+
+    private void crashInTheOldVersion() {
+        DurableOperation<Order, Receipt> old = define(owner, name, Order.class).register();
+        pauseAt("owner charges", () -> call(owner, old));
+    }
+
+    @OnEachDatabase
+    void anUnknownOperationIsReportedAndKeptUntilAVersionListsItsName(Database database) {
+        use(database);
+        crashInTheOldVersion();
+
+        assertThat(awaitStuck(StuckOperation::isUnknown).problem()).contains(name, "formerNames");
+        cluster.pollUntil(() -> survivor.durable.status().unknown() == 1);
+        cluster.endRetention();
+        survivor.bean(Journal.class).cleanUp();
+        assertThat(cluster.openRows()).isOne();
+        define(survivor, "new-" + order.id(), Order.class).formerNames(name).register();
+
+        assertThat(awaitRecovery())
+                .extracting(Undo::step, Undo::order)
+                .containsExactly(tuple("new-" + order.id(), order));
+    }
+
+    @Test
+    void unreadableArgumentsAreLeftForAnInstanceThatCanReadThem() {
+        Instance third = cluster.third();
+        define(survivor, name, NumberedOrder.class).register();
+        define(third, name, Order.class).register();
+        crashInTheOldVersion();
+        assertThat(awaitStuck(StuckOperation::isUnknown).problem())
+                .contains("do not fit")
+                .doesNotContain("seat-");
+
+        third.startScans();
+
+        assertThat(awaitRecovery()).extracting(Undo::node, Undo::order).containsExactly(tuple("third", order));
+    }
+
+    @Test
+    void aRenamedOperationGetsTheResultThatWasStoredUnderItsFormerName() throws InterruptedException {
+        Receipt receipt = call(owner, define(owner, name, Order.class).register());
+
+        assertThat(call(
+                        survivor,
+                        define(survivor, "new-" + order.id(), Order.class)
+                                .formerNames(name)
+                                .register()))
+                .isEqualTo(receipt);
+    }
+
+    @Test
+    void aStoredResultThatNoLongerFitsFailsTheCallWithoutRunningIt() throws InterruptedException {
+        call(owner, define(owner, name, Order.class).register());
+        DurableOperation<Order, Long> changed =
+                survivor.durable.define(name, Order.class, Long.class).register();
+
+        assertFails(
+                Reason.UNREADABLE_RESULT,
+                () -> survivor.operations.execute(changed.of(order, context -> {
+                            script.reach("survivor charges");
+                            return 1L;
+                        })
+                        .withId(order.id())));
+
+        assertThat(script.count("survivor charges")).isZero();
+        assertThat(finalUndos()).isEmpty();
+    }
+}

@@ -1,0 +1,40 @@
+package io.coordination.journal;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Nested;
+
+/** Durable operations under faults. The cases are nested in one class, so that they share their applications and close them at the end. */
+class DurableOperationsTests {
+
+    @AfterAll
+    static void closeApplications() {
+        Cluster.closeAll();
+    }
+
+    @Nested
+    class Beginnings extends BeginningCases {}
+
+    @Nested
+    class Verdicts extends VerdictCases {}
+
+    @Nested
+    class PausedOwners extends PausedOwnerCases {}
+
+    @Nested
+    class Recoveries extends RecoveryCases {}
+
+    @Nested
+    class Sagas extends SagaCases {}
+
+    @Nested
+    class Locks extends LockCases {}
+
+    @Nested
+    class IdempotentCalls extends IdempotencyCases {}
+
+    @Nested
+    class StuckRollbacks extends StuckCases {}
+
+    @Nested
+    class Deployments extends DeploymentCases {}
+}

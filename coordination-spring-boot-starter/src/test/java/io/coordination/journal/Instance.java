@@ -1,0 +1,207 @@
+package io.coordination.journal;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.runtime.SystemTimeSource;
+import io.coordination.test.network.Wire;
+import io.coordination.time.Moment;
+import io.coordination.time.TimeSource;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * An application with a {@link Shop}, whose connections lead through a wire. Its lease outlasts a pause of the JVM. So that tests need not wait for it,
+ * {@link #pause} and {@link #kill} also let a minute pass: on the instance's clock, and for its leases in the database.
+ */
+final class Instance implements AutoCloseable {
+
+    static final int POOL_SIZE = 4;
+    static final int RECOVERY_CONCURRENCY = 3;
+
+    private static final long MINUTE_IN_MICROS = 60_000_000;
+
+    @EnableAutoConfiguration
+    @Import(Shop.class)
+    static class Application {}
+
+    final String node;
+    final Wire wire;
+    final Shop shop;
+    final DurableOperations durable;
+    final DistributedLockManager locks;
+    final AtomicOperationExecutor operations;
+
+    private final Cluster cluster;
+    private final ConfigurableApplicationContext context;
+    private final AtomicLong microsAhead = new AtomicLong();
+    private volatile String ownerId = "";
+    private volatile boolean isScanning = true;
+    private boolean wasKilled;
+
+    Instance(String node, Cluster cluster, Consumer<GenericApplicationContext> beans, String... settings) {
+        this.node = node;
+        this.cluster = cluster;
+        wire = new Wire(0, cluster.port);
+        context = new SpringApplicationBuilder(Application.class)
+                .web(WebApplicationType.NONE)
+                .properties(
+                        "spring.main.banner-mode=off",
+                        "spring.datasource.url=" + cluster.database.url(wire.port()),
+                        "spring.datasource.hikari.maximum-pool-size=" + POOL_SIZE,
+                        "coordination.node-id=" + node,
+                        "coordination.store=jdbc",
+                        "coordination.peers.enabled=false",
+                        "coordination.jdbc.initialize-schema=always",
+                        "coordination.operations.concurrency=32",
+                        "coordination.operations.rollback-attempts=1",
+                        "coordination.operations.durable.lease=4s",
+                        "coordination.operations.durable.recovery-concurrency=" + RECOVERY_CONCURRENCY,
+                        "coordination.operations.durable.retry-backoff=1h",
+                        "coordination.operations.durable.maximum-retry-backoff=3h")
+                .initializers((GenericApplicationContext starting) -> {
+                    addBeans(starting);
+                    beans.accept(starting);
+                })
+                .run(settings);
+        shop = bean(Shop.class);
+        durable = bean(DurableOperations.class);
+        locks = bean(DistributedLockManager.class);
+        operations = bean(AtomicOperationExecutor.class);
+    }
+
+    private void addBeans(GenericApplicationContext starting) {
+        TimeSource real = new SystemTimeSource();
+        // Only the wall clock moves, as on a machine that was suspended
+        starting.registerBean(
+                TimeSource.class, () -> () -> new Moment(real.nanos(), real.micros() + microsAhead.get()));
+        starting.registerBean(Script.class, () -> cluster.script);
+        starting.getBeanFactory().addBeanPostProcessor(new BeanPostProcessor() {
+            @Override
+            public Object postProcessAfterInitialization(Object bean, String name) {
+                return bean instanceof Journal journal
+                        ? Proxy.newProxyInstance(
+                                getClass().getClassLoader(),
+                                new Class<?>[] {Journal.class},
+                                (proxy, method, arguments) -> passOn(journal, method, arguments))
+                        : bean;
+            }
+        });
+    }
+
+    private Object passOn(Journal journal, Method method, Object[] arguments) throws Throwable {
+        if (method.getName().equals("renew")) {
+            ownerId = (String) arguments[0];
+        } else if (method.getName().equals("due") && !isScanning) {
+            Script.fail();
+        }
+        cluster.script.reach(node + " before " + method.getName());
+        try {
+            Object result = method.invoke(journal, arguments);
+            cluster.script.reach(node + " after " + method.getName());
+            return result;
+        } catch (InvocationTargetException failed) {
+            throw failed.getCause();
+        }
+    }
+
+    <T> T bean(Class<T> type) {
+        return context.getBean(type);
+    }
+
+    /** A new template, whose settings may be changed. */
+    TransactionTemplate transaction() {
+        return new TransactionTemplate(bean(PlatformTransactionManager.class));
+    }
+
+    /** Without scans, it undoes an operation of others only for a caller that needs its lock or id. */
+    void stopScans() {
+        isScanning = false;
+    }
+
+    void startScans() {
+        isScanning = true;
+    }
+
+    /** Does not wait for the next poll. */
+    void pollNow() {
+        if (isScanning) {
+            durable.startRecovery();
+        }
+    }
+
+    /** Its connections and transactions stay open. The test must hold its threads. */
+    void pause() {
+        wire.silence(true, true);
+        passAMinute();
+    }
+
+    /** As {@link #pause}, but by its own clock the lease lasts. Only the unique key of the verdict stops it then. */
+    void pauseUnnoticed() {
+        wire.silence(true, true);
+        endLeasesInDatabase();
+        // This renewal arrives when it resumes
+        durable.startRecovery();
+    }
+
+    /** The database rolls its transactions back. The test must hold its threads. */
+    void kill() {
+        disconnect();
+        passAMinute();
+    }
+
+    void disconnect() {
+        wasKilled = true;
+        wire.cut();
+    }
+
+    private void passAMinute() {
+        microsAhead.addAndGet(MINUTE_IN_MICROS);
+        endLeasesInDatabase();
+    }
+
+    private void endLeasesInDatabase() {
+        cluster.jdbc.update(
+                "update coordination_operation_owner set expires_at = expires_at - ? where id = ?",
+                MINUTE_IN_MICROS,
+                ownerId);
+        cluster.jdbc.update(
+                "update coordination_lock set lease_until = lease_until - ? where owner like ?",
+                MINUTE_IN_MICROS,
+                node + "%");
+    }
+
+    void resume() {
+        wire.heal();
+        if (wasKilled) {
+            wasKilled = false;
+            bean(HikariDataSource.class).getHikariPoolMXBean().softEvictConnections();
+            // The starter tests its own connections only after they were idle for a while
+            awaitRenewals(3);
+        }
+    }
+
+    void awaitRenewals(int count) {
+        String point = node + " after renew";
+        int expected = cluster.script.count(point) + count;
+        Cluster.await(() -> cluster.script.count(point) >= expected);
+    }
+
+    @Override
+    public void close() {
+        context.close();
+        wire.close();
+    }
+}

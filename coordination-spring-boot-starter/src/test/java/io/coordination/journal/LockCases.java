@@ -1,0 +1,289 @@
+package io.coordination.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coordination.journal.DurableOperationException.Reason;
+import io.coordination.journal.Script.Gate;
+import io.coordination.journal.Script.Undo;
+import io.coordination.journal.Shop.Order;
+import io.coordination.journal.Shop.Receipt;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseLostException;
+import io.coordination.lock.LockNotAcquiredException;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import io.coordination.redis.RealRedis;
+import io.coordination.test.network.Wire;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** The next holder of a lock does not build on the work of an open operation. The survivor does not scan, so only that holder can undo it. */
+abstract class LockCases extends Scenario {
+
+    private final Resource seat = Resource.of("seat", order.seats().get(0));
+
+    /** Ways to take a lock. */
+    enum Holder {
+        ANNOTATION,
+        SEVERAL_KEYS,
+        MONO,
+        RUN,
+        TRY_ACQUIRE,
+        ACQUIRE_ASYNC,
+        DURABLE_OPERATION
+    }
+
+    private void work(Holder holder) throws InterruptedException {
+        LockOptions options = LockOptions.defaults();
+        Consumer<Lease> work = lease -> {
+            script.reach("survivor works");
+            lease.closeAndWait();
+        };
+        switch (holder) {
+            case ANNOTATION -> survivor.shop.work(order.seats());
+            case SEVERAL_KEYS -> survivor.shop.work(List.of("a", seat.key(), "z"));
+            case MONO -> survivor.shop.workLater(order.seats()).block(Script.TIMEOUT);
+            case RUN -> survivor.locks.run(seat, lease -> script.reach("survivor works"));
+            case TRY_ACQUIRE ->
+                work.accept(survivor.locks.tryAcquire(seat, options).orElseThrow());
+            case ACQUIRE_ASYNC -> work.accept(resultOf(survivor.locks.acquireAsync(seat, options)));
+            case DURABLE_OPERATION -> {
+                script.once("survivor charges", () -> script.reach("survivor works"));
+                survivor.shop.chargeUnderLock(new Order("next", order.seats()));
+            }
+        }
+    }
+
+    private void crashUnderLock(Order locking) {
+        survivor.stopScans();
+        pauseAt("owner charges", () -> owner.shop.chargeUnderLock(locking));
+    }
+
+    private void assertUndoneBeforeTheWork() {
+        assertThat(script.reached())
+                .filteredOn(point -> point.endsWith(" refunds") || point.endsWith(" works"))
+                .containsExactly("survivor refunds", "survivor works");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void eachKindOfHolderUndoesTheOpenOperationFirst(Holder holder) throws InterruptedException {
+        crashUnderLock(order);
+
+        work(holder);
+
+        assertUndoneBeforeTheWork();
+        assertThat(undos(order).get(0).context().lease().resource()).isEqualTo(seat);
+    }
+
+    @OnEachDatabase
+    void theHolderOfOneOfSeveralLocksUndoesTheOperationUnderAllOfThem(Database database) {
+        use(database);
+        crashUnderLock(new Order(order.id(), List.of("a" + seat.key(), seat.key())));
+        Held<Object> next = holdAt("survivor refunds", Executors.callable(() -> survivor.shop.work(order.seats())));
+
+        assertThat(cluster.count("coordination_lock where owner like 'survivor%'"))
+                .isEqualTo(2);
+        next.finish();
+
+        assertUndoneBeforeTheWork();
+    }
+
+    @Test
+    void aLockAroundTheOperationCountsToo() throws InterruptedException {
+        Resource around = Resource.of("around", order.id());
+        survivor.stopScans();
+        holdAt(
+                "owner charges",
+                () -> owner.locks.call(around, LockOptions.defaults(), lease -> owner.shop.charge(order)));
+        // No annotation names this lock, so the survivor learns of it in a poll. It has many of them before a lease
+        // ends.
+        int surveys = script.count("survivor before survey");
+        Cluster.await(() -> script.count("survivor before survey") >= surveys + 2);
+        owner.pause();
+
+        survivor.locks.run(around, lease -> script.reach("survivor works"));
+
+        assertUndoneBeforeTheWork();
+    }
+
+    @Test
+    void theLockOfAFinishedStepProtectsTheWholeSaga() {
+        survivor.stopScans();
+        script.once("owner runs steps", () -> {
+            owner.shop.chargeUnderLock(order);
+            owner.shop.ship(order);
+        });
+        pauseAt("owner ships", Executors.callable(() -> owner.shop.saga(order)));
+        script.once(
+                "survivor works",
+                () -> assertThat(undos(order)).extracting(Undo::step).containsExactly("ship", "locked", "saga"));
+
+        survivor.shop.work(order.seats());
+    }
+
+    @OnEachDatabase
+    void theNextHolderDoesNotUndoASuccess(Database database) {
+        use(database);
+        survivor.stopScans();
+        pauseAt("owner has committed", () -> owner.shop.chargeUnderLock(order));
+
+        survivor.shop.work(order.seats());
+
+        survivor.startScans();
+        assertThat(awaitRecovery()).isEmpty();
+    }
+
+    @Test
+    void theRollbackHasNeitherTheTransactionNorTheThreadLocalsOfTheNextHolder() {
+        ThreadLocal<String> tenant = ThreadLocal.withInitial(() -> "none");
+        script.once(
+                "survivor refunds",
+                () -> survivor.bean(JdbcTemplate.class)
+                        .update("insert into ticket values (?)", order.id() + tenant.get()));
+        crashUnderLock(order);
+
+        tenant.set("other");
+        survivor.transaction().executeWithoutResult(status -> {
+            survivor.shop.work(order.seats());
+            status.setRollbackOnly();
+        });
+
+        assertThat(cluster.count("ticket where order_id = ?", order.id() + "none"))
+                .isOne();
+    }
+
+    @Test
+    void aLivingOwnerThatLosesItsLockCannotCommitAfterTheNextHolder() {
+        Held<Receipt> call = holdAt("owner charges", () -> owner.shop.chargeUnderLock(order));
+        cluster.jdbc.update("update coordination_lock set lease_until = 0, owner = '' where lock_key = ?", seat.key());
+
+        survivor.shop.work(order.seats());
+
+        assertUndoneBeforeTheWork();
+        assertThatThrownBy(call::finish).isInstanceOfAny(DurableOperationException.class, LeaseLostException.class);
+        assertThat(tickets(order)).isZero();
+    }
+
+    @Test
+    void theLockIsRefusedWhileTheRollbackIsStuck() throws InterruptedException {
+        script.once("survivor refunds", Script::fail);
+        crashUnderLock(order);
+
+        for (Holder holder : Holder.values()) {
+            assertFails(Reason.UNFINISHED, () -> work(holder));
+        }
+        assertThat(script.count("survivor works")).isZero();
+        assertThat(survivor.durable.resolve(awaitStuck(stuck -> true).id())).isTrue();
+        work(Holder.ANNOTATION);
+
+        assertUndoneBeforeTheWork();
+    }
+
+    @Test
+    void theNextHolderOfAPermitUndoesTheOpenOperationFirst() {
+        survivor.stopScans();
+        script.holdAll("owner charges");
+        Stream.of(1, 2).forEach(permit -> async(Executors.callable(() -> owner.shop.payAtATerminal(order))));
+        Cluster.await(() -> script.count("owner charges") == 2);
+        owner.pause();
+
+        survivor.shop.payAtATerminal(order);
+
+        assertThat(script.reached()).containsSubsequence("survivor refunds", "survivor charges");
+    }
+
+    @Test
+    void withOneSlotTheRollbackMayCallAnOperationWhileTheNextHolderHasThatSlot() {
+        Instance third = cluster.third();
+        script.once("third refunds", () -> third.shop.ship(order));
+        crashUnderLock(order);
+
+        third.shop.chargeUnderLock(order);
+
+        assertThat(script.reached()).containsSubsequence("third refunds", "third ships", "third charges");
+    }
+
+    @Test
+    void anInstanceThatHasJustStartedUndoesAnOperationUnderALockThatNoAnnotationNames() throws InterruptedException {
+        Resource around = Resource.of("unnamed", order.id());
+        survivor.stopScans();
+        pauseAt(
+                "owner charges",
+                () -> owner.locks.call(around, LockOptions.defaults(), lease -> owner.shop.charge(order)));
+        Gate survey = script.holdAll("new before survey");
+
+        try (Instance started = cluster.start("new", beans -> {})) {
+            started.locks.run(around, lease -> script.reach("new works"));
+            survey.open();
+        }
+
+        assertThat(script.reached()).containsSubsequence("new refunds", "new works");
+    }
+
+    @Test
+    void waitersThatHoldAllConnectionsAreRefusedSoThatTheRollbackGetsOne() {
+        crashUnderLock(order);
+        Gate inTransaction = script.holdAll("caller has a connection");
+        Callable<Object> caller = () -> survivor.transaction().execute(status -> {
+            script.reach("caller has a connection");
+            try {
+                survivor.shop.work(order.seats());
+                return "worked";
+            } catch (LockNotAcquiredException refused) {
+                return refused.getMessage().contains("exhausted pool") ? "refused" : refused;
+            }
+        });
+        var calls =
+                Stream.generate(() -> async(caller)).limit(Instance.POOL_SIZE).toList();
+        Cluster.await(() -> script.count("caller has a connection") == calls.size());
+
+        inTransaction.open();
+
+        assertThat(calls.stream().map(Scenario::resultOf)).containsOnly("worked", "refused");
+        assertThat(script.reached()).containsSubsequence("survivor refunds", "survivor works");
+    }
+
+    /** No clock is moved here: the leases end by themselves. */
+    @Test
+    void withLocksInRedisTheNextHolderUndoesTheOpenOperationFirst() {
+        int redis = RealRedis.connections().getPort();
+        try (Wire toRedis = new Wire(0, redis);
+                Instance dying = withRedis("dying", toRedis.port())) {
+            Held<Receipt> call = holdAt("dying charges", () -> dying.shop.chargeUnderLock(order));
+            survivor.stopScans();
+            owner.stopScans();
+            toRedis.silence(true, true);
+            dying.wire.silence(true, true);
+
+            try (Instance next = withRedis("next", redis)) {
+                next.stopScans();
+                next.shop.work(order.seats());
+                assertThat(script.reached()).containsSubsequence("next refunds", "next works");
+            } finally {
+                toRedis.heal();
+                dying.resume();
+                call.gate().open();
+            }
+            assertThatThrownBy(call::finish).isInstanceOfAny(DurableOperationException.class, LeaseLostException.class);
+            assertThat(tickets(order)).isZero();
+        }
+    }
+
+    private Instance withRedis(String node, int port) {
+        return cluster.start(
+                node,
+                beans -> beans.registerBean(
+                        LettuceConnectionFactory.class, () -> new LettuceConnectionFactory("localhost", port)),
+                "--coordination.store=redis");
+    }
+}

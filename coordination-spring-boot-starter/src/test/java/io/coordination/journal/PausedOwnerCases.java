@@ -1,0 +1,238 @@
+package io.coordination.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.journal.DurableOperationException.Reason;
+import io.coordination.journal.Script.Gate;
+import io.coordination.journal.Script.Undo;
+import io.coordination.journal.Shop.Order;
+import io.coordination.journal.Shop.Receipt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** An owner is taken for dead, and goes on. */
+abstract class PausedOwnerCases extends Scenario {
+
+    @OnEachDatabase
+    void itCannotCommitAfterTheTakeoverAndIsUndoneOnceMore(Database database) {
+        use(database);
+        Held<Receipt> call = holdAt("owner charges", () -> owner.shop.charge(order));
+        owner.pauseUnnoticed();
+        String attemptId = awaitRecovery().get(0).context().attemptId();
+        owner.resume();
+
+        assertFails(Reason.ABORTED, call::finish);
+
+        assertThat(tickets(order)).isZero();
+        assertThat(finalUndos()).extracting(undo -> undo.context().attemptId()).containsExactly(attemptId, attemptId);
+    }
+
+    @OnEachDatabase
+    void itCannotSucceedWithoutATransactionEither(Database database) {
+        use(database);
+        Held<Receipt> call = holdAt("owner charges", () -> owner.shop.pay(order));
+        owner.pauseUnnoticed();
+        awaitRecovery();
+        owner.resume();
+
+        assertFails(Reason.ABORTED, call::finish);
+
+        assertThat(finalUndos()).hasSize(2);
+    }
+
+    @Test
+    void itsCallerCannotCommitByCatchingTheRefusal() {
+        Held<Object> call = holdAt(
+                "owner charges",
+                () -> owner.transaction().execute(status -> {
+                    owner.bean(JdbcTemplate.class).update("insert into ticket values (?)", order.id());
+                    assertFails(Reason.ABORTED, () -> owner.shop.pay(order));
+                    return "caught";
+                }));
+        owner.pauseUnnoticed();
+        awaitRecovery();
+        owner.resume();
+
+        assertFails(Reason.ABORTED, call::finish);
+
+        assertThat(tickets(order)).isZero();
+    }
+
+    @OnEachDatabase
+    void itsOpenVerdictDelaysNoOtherRollbackAndMayStillBeCommitted(Database database) {
+        use(database);
+        Held<Receipt> call = holdAt("owner completes", this::chargeInCallersTransaction);
+        Order other = newOrder();
+        pauseAt("owner charges", () -> owner.shop.pay(other));
+
+        StuckOperation blocked = awaitStuck(stuck -> true);
+        cluster.pollUntil(() -> cluster.openRows() == 1);
+        assertThat(blocked.problem()).contains("still open");
+        assertThat(undos(other)).hasSize(1);
+        owner.resume();
+
+        assertThat(call.finish().node()).isEqualTo("owner");
+        assertThat(awaitRecovery()).isEmpty();
+        assertThat(tickets(order)).isOne();
+    }
+
+    @Test
+    void itsOpenVerdictCannotBeResolvedAndIsUndoneWhenItsConnectionEnds() {
+        pauseAt("owner completes", this::chargeInCallersTransaction);
+        StuckOperation blocked = awaitStuck(stuck -> true);
+        assertThat(survivor.durable.resolve(blocked.id())).isFalse();
+
+        owner.kill();
+        cluster.endBackoffs();
+
+        assertThat(awaitRecovery()).hasSize(1);
+        assertThat(tickets(order)).isZero();
+    }
+
+    /** On PostgreSQL, the verdict of a method's own transaction is sent with the commit, and is never open. */
+    private Receipt chargeInCallersTransaction() {
+        return owner.transaction().execute(status -> owner.shop.charge(order));
+    }
+
+    @Test
+    void itsCommitFailsIfItWasUnderWayDuringTheTakeover() {
+        script.once("owner completes", owner::pauseUnnoticed);
+        CompletableFuture<Receipt> call = async(() -> owner.shop.charge(order));
+        cluster.pollUntil(() -> !undos(order).isEmpty());
+
+        owner.resume();
+
+        assertFails(Reason.ABORTED, () -> resultOf(call));
+        assertThat(tickets(order)).isZero();
+    }
+
+    @Test
+    void itsLateRollbackHasItsOwnAttemptIdAndLeavesTheNextAttemptAlone() {
+        Held<Receipt> first = pauseAt("owner charges", () -> owner.shop.charge(order));
+        String undone = awaitRecovery().get(0).context().attemptId();
+        Receipt second = survivor.shop.charge(order);
+        owner.resume();
+
+        assertFails(Reason.ABORTED, first::finish);
+
+        assertThat(finalUndos()).extracting(undo -> undo.context().attemptId()).containsExactly(undone, undone);
+        assertThat(second.attemptId()).isNotEqualTo(undone);
+        assertThat(owner.shop.charge(order)).isEqualTo(second);
+    }
+
+    @Test
+    void itsLateRollbackIsLeftOutIfItCannotTellTheAttemptsApart() {
+        Held<Receipt> first = pauseAt("owner charges", () -> owner.shop.pay(order));
+        awaitRecovery();
+        Receipt second = survivor.shop.pay(order);
+        owner.resume();
+
+        assertFails(Reason.ABORTED, first::finish);
+
+        assertThat(finalUndos()).hasSize(1);
+        assertThat(owner.shop.pay(order)).isEqualTo(second);
+    }
+
+    @Test
+    void itCannotBeginAnotherStep() {
+        Held<Object> saga = pauseBetweenTwoSteps();
+        awaitRecovery();
+        owner.resume();
+
+        assertFails(Reason.ABORTED, saga::finish);
+
+        assertThat(script.count("owner charges")).isZero();
+        assertThat(finalUndos()).extracting(Undo::step).doesNotContain("charge");
+    }
+
+    @OnEachDatabase
+    void aStepThatItWritesTooLateIsDeletedIfItDiesThen(Database database) {
+        use(database);
+        Held<Object> saga = pauseBetweenTwoSteps();
+        awaitRecovery();
+        Gate written = script.hold("owner after begin");
+        owner.resume();
+        saga.gate().open();
+        written.awaitReached();
+
+        survivor.bean(Journal.class).cleanUp();
+
+        assertThat(cluster.openRows()).isZero();
+        assertThat(survivor.shop.charge(order).node()).isEqualTo("survivor");
+    }
+
+    @Test
+    void aStepThatItBeginsJustBeforeTheVerdictIsUndoneToo() {
+        Gate verdict = script.hold("survivor before end");
+        Held<Object> saga = pauseBetweenTwoSteps();
+        cluster.pollUntil(verdict::isReached);
+        Gate step = script.hold("owner charges");
+        owner.resume();
+        saga.gate().open();
+        step.awaitReached();
+
+        verdict.open();
+
+        assertThat(awaitRecovery()).extracting(Undo::step).containsExactly("charge", "reserve", "saga");
+    }
+
+    private Held<Object> pauseBetweenTwoSteps() {
+        script.once("owner runs steps", () -> {
+            owner.shop.reserve(order);
+            script.reach("owner is between steps");
+            owner.shop.charge(order);
+        });
+        return pauseAt("owner is between steps", Executors.callable(() -> owner.shop.saga(order)));
+    }
+
+    @OnEachDatabase
+    void itsSuccessStandsIfItCommitsAndDeletesItsRowsDuringTheTakeover(Database database) {
+        use(database);
+        Gate verdict = script.hold("survivor before end");
+        Held<Receipt> call = pauseAt("owner charges", () -> owner.shop.chargeWithoutId(order));
+        cluster.pollUntil(verdict::isReached);
+        owner.resume();
+        call.finish();
+        Cluster.await(() -> cluster.count("coordination_operation") == 0);
+
+        verdict.open();
+
+        assertThat(finalUndos()).isEmpty();
+        assertThat(tickets(order)).isOne();
+    }
+
+    @Test
+    void itsSuccessStandsIfItCommitsJustBeforeTheVerdictOfTheTakeover() {
+        Gate verdict = script.hold("survivor before end");
+        Held<Receipt> call = pauseAt("owner charges", () -> owner.shop.charge(order));
+        cluster.pollUntil(verdict::isReached);
+        script.holdAll("owner before write");
+        owner.resume();
+        Receipt receipt = call.finish();
+
+        verdict.open();
+
+        assertThat(awaitRecovery()).isEmpty();
+        assertThat(survivor.shop.charge(order)).isEqualTo(receipt);
+    }
+
+    @OnEachDatabase
+    void itCannotSucceedAfterTheRetentionOfItsUndo(Database database) {
+        use(database);
+        Held<Receipt> without = holdAt("owner charges", () -> owner.shop.pay(order));
+        Held<Receipt> inTransaction = pauseAt("owner charges", () -> owner.shop.charge(order));
+        awaitRecovery();
+        cluster.endRetention();
+        survivor.bean(Journal.class).cleanUp();
+        assertThat(cluster.count("coordination_operation_end")).isZero();
+        owner.resume();
+
+        assertFails(Reason.ABORTED, inTransaction::finish);
+        assertFails(Reason.ABORTED, without::finish);
+
+        assertThat(tickets(order)).isZero();
+        assertThat(finalUndos()).extracting(Undo::step).containsExactlyInAnyOrder("pay", "charge", "pay", "charge");
+    }
+}

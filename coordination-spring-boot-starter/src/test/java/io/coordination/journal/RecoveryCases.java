@@ -1,0 +1,142 @@
+package io.coordination.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.coordination.journal.Script.Gate;
+import io.coordination.journal.Script.Undo;
+import io.coordination.journal.Shop.Order;
+import io.coordination.journal.Shop.Receipt;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Faults of the instances that take over. */
+abstract class RecoveryCases extends Scenario {
+
+    @Test
+    void ofTwoSurvivorsThatClaimAnOperationOneUndoesIt() {
+        Instance third = cluster.third();
+        third.startScans();
+        List<Gate> claims = List.of(script.hold("survivor before replace"), script.hold("third before replace"));
+        List<Gate> refunds = List.of(script.hold("survivor refunds"), script.hold("third refunds"));
+        pauseAt("owner charges", () -> owner.shop.charge(order));
+        cluster.pollUntil(() -> claims.stream().allMatch(Gate::isReached));
+
+        claims.forEach(Gate::open);
+        Cluster.await(() -> script.count("survivor after replace") + script.count("third after replace") == 2);
+        refunds.forEach(Gate::open);
+
+        awaitRecovery();
+        Cluster.await(() -> third.operations.operations().isEmpty()
+                && survivor.operations.operations().isEmpty());
+        assertThat(undos(order)).hasSize(1);
+    }
+
+    @Test
+    void aRollbackRunsAgainIfItsInstanceStopsBeforeTheMarkAndThatInstanceUndoesNoFurtherStep() {
+        Instance third = cluster.third();
+        survivor.stopScans();
+        third.startScans();
+        Gate mark = script.hold("third before write");
+        script.once("owner runs steps", () -> owner.shop.reserve(order));
+        pauseAt("owner reserves", Executors.callable(() -> owner.shop.saga(order)));
+        cluster.pollUntil(mark::isReached);
+
+        third.pause();
+        survivor.startScans();
+        awaitRecovery();
+        third.resume();
+        mark.open();
+
+        Cluster.await(() -> third.operations.operations().isEmpty());
+        assertThat(undos(order))
+                .extracting(Undo::node, Undo::step, undo -> undo.context().attempt())
+                .containsExactly(
+                        tuple("third", "reserve", 1), tuple("survivor", "reserve", 2), tuple("survivor", "saga", 2));
+    }
+
+    @Test
+    void afterAnOutageOwnersGetTimeToRenewTheirLeases() {
+        Instance third = cluster.third();
+        survivor.stopScans();
+        third.pause();
+        Held<Receipt> call = pauseAt("owner charges", () -> owner.shop.charge(order));
+
+        third.resume();
+        third.startScans();
+        cluster.pollUntil(() -> script.count("third after due") >= 10);
+        owner.resume();
+
+        assertThat(call.finish().node()).isEqualTo("owner");
+        assertThat(finalUndos()).isEmpty();
+    }
+
+    @Test
+    void recoveryGoesOnAfterEachOfItsCallsHasFailed() {
+        Stream.of("before due", "before steps", "before end", "after end", "before replace", "after replace")
+                .forEach(point -> script.once("survivor " + point, Script::fail));
+
+        pauseAt("owner charges", () -> owner.shop.charge(order));
+
+        assertThat(awaitRecovery()).hasSize(1);
+    }
+
+    @Test
+    void recoveryUndoesALimitedNumberAtATimeBesideOtherOperations() {
+        int orphans = 4 * Instance.RECOVERY_CONCURRENCY;
+        script.holdAll("owner charges");
+        Stream.generate(Scenario::newOrder).limit(orphans).forEach(each -> async(() -> owner.shop.pay(each)));
+        Cluster.await(() -> script.count("owner charges") == orphans);
+        Gate refunds = script.holdAll("survivor refunds");
+        owner.pause();
+        cluster.pollUntil(() -> script.undos.size() >= Instance.RECOVERY_CONCURRENCY);
+
+        survivor.shop.charge(order);
+        assertThat(survivor.operations.operations().stream()
+                        .filter(running -> running.name().equals("recovery")))
+                .hasSize(Instance.RECOVERY_CONCURRENCY);
+        refunds.open();
+
+        awaitRecovery();
+        assertThat(script.undos).hasSize(orphans).extracting(Undo::order).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void withOneSlotARollbackMayCallADurableOperation() {
+        Instance third = cluster.third();
+        survivor.stopScans();
+        third.startScans();
+        Order credit = newOrder();
+        script.once("third refunds", () -> third.shop.pay(credit));
+
+        pauseAt("owner charges", () -> owner.shop.charge(order));
+
+        assertThat(awaitRecovery()).hasSize(1);
+        assertThat(undos(credit)).isEmpty();
+        assertThat(survivor.shop.pay(credit).node()).isEqualTo("third");
+    }
+
+    @Test
+    void aClosingInstanceKeepsItsLeaseUntilItsBodiesAndRollbacksHaveEnded() {
+        try (Instance leaving = cluster.start("leaving", beans -> {})) {
+            Order failing = newOrder();
+            script.once("leaving charges", Script::fail);
+            Held<Receipt> rollback = holdAt("leaving refunds", () -> leaving.shop.charge(failing));
+            Held<Receipt> body = holdAt("leaving charges", () -> leaving.shop.charge(order));
+            CompletableFuture<Object> closed = async(Executors.callable(leaving::close));
+
+            leaving.awaitRenewals(2);
+            assertThat(body.finish().node()).isEqualTo("leaving");
+            leaving.awaitRenewals(1);
+            assertThatThrownBy(rollback::finish).hasMessage("Failed on purpose");
+            resultOf(closed);
+
+            assertThat(finalUndos()).isEmpty();
+            assertThat(undos(failing)).extracting(Undo::node).containsExactly("leaving");
+        }
+    }
+}

@@ -1,0 +1,174 @@
+package io.coordination.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.coordination.journal.Script.Undo;
+import io.coordination.journal.Shop.Order;
+import io.coordination.journal.Shop.Receipt;
+import java.util.List;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Test;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Durable operations within other operations. */
+abstract class SagaCases extends Scenario {
+
+    private final Order parcel = new Order(order.id(), List.of("parcel"));
+
+    private void runThreeSteps() {
+        script.once("owner runs steps", () -> {
+            owner.shop.reserve(order);
+            owner.shop.charge(order);
+            owner.shop.ship(parcel);
+        });
+    }
+
+    @OnEachDatabase
+    void stepsAreUndoneInReverseOrderWithTheirArgumentsAndResults(Database database) {
+        use(database);
+        runThreeSteps();
+        pauseAt("owner ships", Executors.callable(() -> owner.shop.saga(order)));
+
+        assertUndoneInReverse("saga");
+        assertThat(tickets(order)).isOne();
+    }
+
+    @OnEachDatabase
+    void theResultsOfStepsOutliveTheTransactionAroundThem(Database database) {
+        use(database);
+        runThreeSteps();
+        pauseAt("owner ships", Executors.callable(() -> owner.shop.sagaInTransaction(order)));
+
+        assertUndoneInReverse("saga-in-transaction");
+        assertThat(tickets(order)).isZero();
+    }
+
+    private void assertUndoneInReverse(String root) {
+        List<Undo> undos = awaitRecovery();
+        assertThat(undos).hasSize(4);
+        Receipt receipt = new Receipt(order, "owner", undos.get(1).context().attemptId());
+        assertThat(undos)
+                .extracting(Undo::step, Undo::order, undo -> undo.context().result())
+                .containsExactly(
+                        tuple("ship", parcel, null),
+                        tuple("charge", order, receipt),
+                        tuple("reserve", order, "reserved"),
+                        tuple(root, order, null));
+    }
+
+    @Test
+    void theOuterOperationNeedNotBeDurable() {
+        runThreeSteps();
+        pauseAt("owner ships", Executors.callable(owner.shop::plainSaga));
+
+        assertThat(awaitRecovery()).extracting(Undo::step).containsExactly("ship", "charge", "reserve");
+    }
+
+    @Test
+    void aFailureWithoutACrashUndoesEachStepOnceAndFreesItsId() {
+        runThreeSteps();
+        script.once("owner ships", Script::fail);
+
+        assertThatThrownBy(() -> owner.shop.saga(order)).hasMessage("Failed on purpose");
+
+        assertThat(finalUndos()).extracting(Undo::step).containsExactlyInAnyOrder("ship", "charge", "reserve", "saga");
+        assertThat(survivor.shop.charge(order).node()).isEqualTo("survivor");
+    }
+
+    @Test
+    void aCrashDuringTheRollbacksLeavesTheRestToTheSurvivor() {
+        runThreeSteps();
+        script.once("owner ships", Script::fail);
+        script.once("owner after write", () -> script.reach("owner has undone a step"));
+
+        pauseAt("owner has undone a step", Executors.callable(() -> owner.shop.saga(order)));
+
+        assertThat(awaitRecovery())
+                .extracting(Undo::node, Undo::step)
+                .containsExactly(
+                        tuple("owner", "ship"),
+                        tuple("survivor", "charge"),
+                        tuple("survivor", "reserve"),
+                        tuple("survivor", "saga"));
+    }
+
+    @Test
+    void aCrashAfterTheVerdictUndoesNoStepAndKeepsTheirResults() {
+        runThreeSteps();
+        pauseAt("owner has committed", Executors.callable(() -> owner.shop.sagaInTransaction(order)));
+
+        assertThat(awaitRecovery()).isEmpty();
+        assertThat(survivor.shop.charge(order).node()).isEqualTo("owner");
+    }
+
+    @Test
+    void aFailedStepOfASuccessfulSagaIsUndoneAloneAlthoughItsRollbackFailsFirst() {
+        script.once("owner charges", Script::fail);
+        script.once("owner refunds", Script::fail);
+        script.once("owner runs steps", () -> {
+            owner.shop.reserve(order);
+            assertThatThrownBy(() -> owner.shop.charge(order)).hasMessage("Failed on purpose");
+            owner.shop.ship(order);
+        });
+
+        owner.shop.saga(order);
+
+        assertThat(awaitStuck(stuck -> true).steps()).containsExactly("charge");
+        cluster.endBackoffs();
+        assertThat(finalUndos()).extracting(Undo::step).containsExactly("charge", "charge");
+        assertThat(survivor.shop.charge(order).node()).isEqualTo("survivor");
+    }
+
+    @OnEachDatabase
+    void aStepThatIsLostWithASavepointIsUndoneAfterACrashOfTheSuccessfulSaga(Database database) {
+        use(database);
+        TransactionTemplate savepoint = owner.transaction();
+        savepoint.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
+        script.once("owner runs steps", () -> {
+            owner.shop.charge(order);
+            savepoint.executeWithoutResult(status -> {
+                owner.shop.ship(order);
+                status.setRollbackOnly();
+            });
+        });
+
+        pauseAt("owner has committed", Executors.callable(() -> owner.shop.sagaInTransaction(order)));
+
+        assertThat(awaitRecovery()).extracting(Undo::step).containsExactly("ship");
+        assertThat(tickets(order)).isOne();
+    }
+
+    @Test
+    void aCrashInARetryUndoesOnlyTheStepsOfThatTry() {
+        script.once("owner runs steps", () -> {
+            owner.shop.charge(order);
+            runThreeSteps();
+            Script.fail();
+        });
+
+        pauseAt("owner ships", Executors.callable(() -> owner.shop.sagaWithRetry(order)));
+
+        assertThat(awaitRecovery())
+                .extracting(Undo::node, Undo::step)
+                .containsExactly(
+                        tuple("owner", "charge"),
+                        tuple("survivor", "ship"),
+                        tuple("survivor", "charge"),
+                        tuple("survivor", "reserve"),
+                        tuple("survivor", "retried-saga"));
+    }
+
+    @Test
+    void aStepThatGotAStoredResultIsNotUndoneWithTheSaga() {
+        Receipt receipt = survivor.shop.charge(order);
+        runThreeSteps();
+
+        pauseAt("owner ships", Executors.callable(() -> owner.shop.saga(order)));
+
+        assertThat(awaitRecovery()).extracting(Undo::step).containsExactly("ship", "reserve", "saga");
+        assertThat(survivor.shop.charge(order)).isEqualTo(receipt);
+    }
+}

@@ -1,0 +1,141 @@
+package io.coordination.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coordination.journal.Shop.Order;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+
+/** The fields and steps that the cases of {@link DurableOperationsTests} share. */
+class Scenario {
+
+    final Order order = newOrder();
+
+    Cluster cluster;
+    Script script;
+    Instance owner;
+    Instance survivor;
+
+    private final List<CompletableFuture<?>> calls = new CopyOnWriteArrayList<>();
+
+    @BeforeEach
+    void usePostgres() {
+        use(Database.POSTGRESQL);
+    }
+
+    final void use(Database database) {
+        cluster = Cluster.on(database);
+        script = cluster.script;
+        owner = cluster.owner;
+        survivor = cluster.survivor;
+        script.forget();
+    }
+
+    @AfterEach
+    void leaveNothingBehind() {
+        cluster.reset(calls);
+    }
+
+    static Order newOrder() {
+        String id = UUID.randomUUID().toString();
+        return new Order(id, List.of("seat-" + id));
+    }
+
+    /** Calls on a new thread. */
+    final <T> CompletableFuture<T> async(Callable<T> call) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        calls.add(result);
+        Thread caller = new Thread(() -> {
+            try {
+                result.complete(call.call());
+            } catch (Exception | Error failure) {
+                result.completeExceptionally(failure);
+            }
+        });
+        caller.setDaemon(true);
+        caller.start();
+        return result;
+    }
+
+    /** A call that waits at a point of the script. */
+    record Held<T>(Script.Gate gate, CompletableFuture<T> result) {
+
+        /** Lets it go on, and returns its result or throws its exception. */
+        T finish() {
+            gate.open();
+            return resultOf(result);
+        }
+    }
+
+    final <T> Held<T> holdAt(String point, Callable<T> call) {
+        Script.Gate gate = script.hold(point);
+        CompletableFuture<T> result = async(call);
+        Cluster.await(() -> gate.isReached() || result.isDone());
+        if (!gate.isReached()) {
+            throw new AssertionError("The call returned " + resultOf(result) + " before \"" + point + "\".");
+        }
+        return new Held<>(gate, result);
+    }
+
+    /** Stops the owner at a point of a call. For the others it is dead, until a test resumes it. */
+    final <T> Held<T> pauseAt(String point, Callable<T> call) {
+        Held<T> held = holdAt(point, call);
+        owner.pause();
+        return held;
+    }
+
+    static <T> T resultOf(CompletableFuture<T> call) {
+        Cluster.await(call::isDone);
+        try {
+            return call.join();
+        } catch (CompletionException failed) {
+            throw failed.getCause() instanceof RuntimeException unchecked ? unchecked : failed;
+        }
+    }
+
+    final List<Script.Undo> undos(Order of) {
+        return script.undos.stream()
+                .filter(undo -> undo.order().id().equals(of.id()))
+                .toList();
+    }
+
+    /** Waits until the journal has no open operation, and returns the rollbacks that have run for the order. */
+    final List<Script.Undo> awaitRecovery() {
+        cluster.pollUntil(() -> cluster.openRows() == 0);
+        return undos(order);
+    }
+
+    /** As {@link #awaitRecovery}, after the calls have ended too. */
+    final List<Script.Undo> finalUndos() {
+        cluster.awaitAllClosed();
+        return undos(order);
+    }
+
+    final StuckOperation awaitStuck(Predicate<StuckOperation> condition) {
+        cluster.pollUntil(() -> survivor.durable.stuck(10).stream().anyMatch(condition));
+        List<StuckOperation> stuck = survivor.durable.stuck(10);
+        assertThat(stuck).hasSize(1);
+        return stuck.get(0);
+    }
+
+    final int tickets(Order of) {
+        return cluster.count("ticket where order_id = ?", of.id());
+    }
+
+    static void assertFails(DurableOperationException.Reason reason, ThrowingCallable call) {
+        assertThatThrownBy(call)
+                .isInstanceOfSatisfying(
+                        DurableOperationException.class,
+                        failure ->
+                                assertThat(failure.reason()).as("%s", failure).isEqualTo(reason));
+    }
+}

@@ -1,0 +1,122 @@
+package io.coordination.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.operation.RollbackContext;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Lets a test act at exact points of its instances. A point is a node id and an event: "owner charges" in the {@link Shop}, or "survivor before end" and
+ * "survivor after end" around a call of the {@link Journal}.
+ */
+final class Script {
+
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    /** A run of a rollback. */
+    record Undo(String node, String step, Shop.Order order, RollbackContext context) {}
+
+    /** Holds threads until it is opened. It ignores interrupts, as a stopped process does. */
+    static final class Gate {
+        private final CompletableFuture<Boolean> reached = new CompletableFuture<>();
+        private final CompletableFuture<Boolean> opened = new CompletableFuture<>();
+
+        private void pass() {
+            reached.complete(true);
+            opened.orTimeout(2 * TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+        }
+
+        boolean isReached() {
+            return reached.isDone();
+        }
+
+        void awaitReached() {
+            assertThat(reached).succeedsWithin(TIMEOUT);
+        }
+
+        void open() {
+            opened.complete(true);
+        }
+    }
+
+    final List<Undo> undos = new CopyOnWriteArrayList<>();
+
+    private final Queue<String> reached = new ConcurrentLinkedQueue<>();
+    private final Map<String, Runnable> once = new ConcurrentHashMap<>();
+    private final Map<String, Runnable> always = new ConcurrentHashMap<>();
+    private final List<Gate> gates = new CopyOnWriteArrayList<>();
+
+    void reach(String point) {
+        Runnable first = once.remove(point);
+        Runnable action = first == null ? always.get(point) : first;
+        reached.add(point);
+        if (action != null) {
+            action.run();
+        }
+    }
+
+    List<String> reached() {
+        return List.copyOf(reached);
+    }
+
+    int count(String point) {
+        return Collections.frequency(reached, point);
+    }
+
+    void once(String point, Runnable action) {
+        once.put(point, action);
+    }
+
+    void always(String point, Runnable action) {
+        always.put(point, action);
+    }
+
+    void clear(String point) {
+        always.remove(point);
+    }
+
+    /** Holds the first thread that comes. */
+    Gate hold(String point) {
+        Gate gate = newGate();
+        once(point, gate::pass);
+        return gate;
+    }
+
+    Gate holdAll(String point) {
+        Gate gate = newGate();
+        always(point, gate::pass);
+        return gate;
+    }
+
+    private Gate newGate() {
+        Gate gate = new Gate();
+        gates.add(gate);
+        return gate;
+    }
+
+    static void fail() {
+        throw new IllegalStateException("Failed on purpose");
+    }
+
+    /** Lets all threads go on undisturbed. */
+    void end() {
+        once.clear();
+        always.clear();
+        gates.forEach(Gate::open);
+        gates.clear();
+    }
+
+    void forget() {
+        reached.clear();
+        undos.clear();
+    }
+}

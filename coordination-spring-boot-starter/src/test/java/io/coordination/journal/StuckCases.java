@@ -1,0 +1,148 @@
+package io.coordination.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coordination.journal.DurableOperationException.Reason;
+import io.coordination.journal.Script.Undo;
+import io.coordination.journal.Shop.Order;
+import io.coordination.journal.Shop.Receipt;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+
+/** Rollbacks that fail. The backoff is an hour, so a further try comes only when a test asks for it. */
+abstract class StuckCases extends Scenario {
+
+    /** The body fails, and so does each rollback. */
+    private StuckOperation getStuck() {
+        script.once("owner charges", Script::fail);
+        script.always("owner refunds", Script::fail);
+        script.always("survivor refunds", Script::fail);
+        assertThatThrownBy(() -> owner.shop.charge(order)).hasMessage("Failed on purpose");
+        return awaitStuck(stuck -> true);
+    }
+
+    private void repairRollback() {
+        script.clear("owner refunds");
+        script.clear("survivor refunds");
+    }
+
+    @OnEachDatabase
+    void theBackoffDoublesUpToItsMaximumAndTheIdStaysTaken(Database database) {
+        use(database);
+        StuckOperation first = getStuck();
+        assertThat(first.operationId()).isEqualTo("charge:" + order.id());
+        assertThat(first.nodeId()).isEqualTo("owner");
+        assertThat(first.problem()).contains("Failed on purpose");
+
+        for (int hours = 1; hours <= 3; hours++) {
+            int tries = hours;
+            StuckOperation stuck = awaitStuck(
+                    each -> each.tries() == tries && !each.nextTryIn().isZero());
+            assertThat(stuck.nextTryIn()).isBetween(Duration.ofHours(hours).minusMinutes(10), Duration.ofHours(hours));
+            assertFails(Reason.UNFINISHED, () -> survivor.shop.charge(order));
+            assertThat(undos(order)).hasSize(tries);
+            if (tries == 3) {
+                repairRollback();
+            }
+            cluster.endBackoffs();
+        }
+
+        assertThat(finalUndos()).hasSize(4);
+        assertThat(survivor.shop.charge(order).node()).isEqualTo("survivor");
+    }
+
+    @Test
+    void anOperatorRetriesOne() {
+        StuckOperation stuck = getStuck();
+        cluster.pollUntil(() -> survivor.durable.status().stuck() == 1);
+        repairRollback();
+
+        assertThat(survivor.durable.retry(stuck.id())).isTrue();
+
+        assertThat(finalUndos()).hasSize(2);
+        assertThat(survivor.durable.stuck(10)).isEmpty();
+        assertThat(survivor.durable.retry(stuck.id())).isFalse();
+    }
+
+    @Test
+    void anOperatorResolvesOneWithoutItsRollback() {
+        StuckOperation stuck = getStuck();
+
+        assertThat(survivor.durable.resolve(stuck.id())).isTrue();
+
+        assertThat(finalUndos()).hasSize(1);
+        assertThat(survivor.durable.resolve(stuck.id())).isFalse();
+        assertThat(survivor.shop.charge(order).node()).isEqualTo("survivor");
+    }
+
+    @Test
+    void anOperationThatStillRunsCanBeNeitherRetriedNorResolved() {
+        Held<Receipt> call = holdAt("owner charges", () -> owner.shop.charge(order));
+        String running =
+                Intent.attemptOf(cluster.jdbc.queryForObject("select id from coordination_operation", String.class));
+
+        for (String id : List.of(running, "", "'")) {
+            assertThat(survivor.durable.retry(id)).isFalse();
+            assertThat(survivor.durable.resolve(id)).isFalse();
+        }
+
+        assertThat(call.finish().node()).isEqualTo("owner");
+    }
+
+    @Test
+    void aRollbackThatHangsOnASurvivorIsReported() {
+        script.hold("survivor refunds");
+
+        pauseAt("owner charges", Executors.callable(() -> owner.shop.payWithQuickRefund(order)));
+
+        assertThat(awaitStuck(stuck -> true).problem()).contains("has not ended");
+    }
+
+    @Test
+    void aRollbackThatHangsOnItsOwnerIsReported() {
+        script.once("owner charges", Script::fail);
+
+        holdAt("owner refunds", Executors.callable(() -> owner.shop.payWithQuickRefund(order)));
+
+        assertThat(awaitStuck(stuck -> true).problem()).contains("has not ended");
+    }
+
+    /** To the journal, a try without a last write looks like a crash. */
+    @Test
+    void aRollbackThatKeepsKillingItsInstanceWaitsForAnOperator() {
+        script.always("survivor before write", Script::fail);
+        pauseAt("owner charges", () -> owner.shop.charge(order));
+
+        StuckOperation stuck = awaitStuck(each -> each.nextTryIn() == null);
+        assertThat(undos(order)).hasSize(stuck.tries()).hasSize(5);
+        script.clear("survivor before write");
+        survivor.durable.retry(stuck.id());
+
+        assertThat(awaitRecovery()).hasSize(6);
+    }
+
+    @Test
+    void withoutSurvivorsTheNextInstanceToStartUndoesStuckAndOpenOperationsOnceItsBeansAreReady() {
+        getStuck();
+        survivor.stopScans();
+        Order open = newOrder();
+        pauseAt("owner charges", () -> owner.shop.charge(open));
+        cluster.endBackoffs();
+        SmartInitializingSingleton last = () -> script.reach("new is ready");
+
+        try (Instance started =
+                cluster.start("new", beans -> beans.registerBean(SmartInitializingSingleton.class, () -> last))) {
+            assertThat(awaitRecovery()).extracting(Undo::node).containsExactly("owner", started.node);
+        }
+
+        assertThat(undos(open)).extracting(Undo::node).containsExactly("new");
+        assertThat(script.reached())
+                .filteredOn(Set.of("new is ready", "new before due")::contains)
+                .startsWith("new is ready");
+    }
+}

@@ -1,0 +1,253 @@
+package io.coordination.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coordination.journal.Script.Gate;
+import io.coordination.journal.Script.Undo;
+import io.coordination.journal.Shop.Order;
+import io.coordination.journal.Shop.Receipt;
+import io.coordination.operation.OperationTimeoutException;
+import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Faults between the end of the body and the answer. */
+abstract class VerdictCases extends Scenario {
+
+    @OnEachDatabase
+    void aCrashAfterTheCommitIsNotUndoneAndTheRetryGetsTheResult(Database database) {
+        use(database);
+        pauseAt("owner has committed", () -> owner.shop.charge(order));
+
+        assertThat(survivor.shop.charge(order).node()).isEqualTo("owner");
+        assertThat(awaitRecovery()).isEmpty();
+        assertThat(survivor.shop.charge(order).node()).isEqualTo("owner");
+        assertThat(tickets(order)).isOne();
+    }
+
+    /** The driver of H2 has no network time-out. */
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRESQL", "MARIADB"})
+    void aCommitWhoseAnswerIsLostCountsAsASuccess(Database database) {
+        use(database);
+        script.once("owner completes", () -> {
+            limitWaitForCommit();
+            owner.wire.silence(false, true);
+        });
+        Stream.of("owner before isEnding", "owner before step")
+                .forEach(inquiry -> script.once(inquiry, () -> {
+                    Cluster.await(() -> tickets(order) == 1);
+                    owner.resume();
+                }));
+
+        assertThat(owner.shop.charge(order).node()).isEqualTo("owner");
+
+        assertThat(script.count("owner has committed")).isZero();
+        assertThat(finalUndos()).isEmpty();
+        assertThat(tickets(order)).isOne();
+    }
+
+    private void limitWaitForCommit() {
+        try {
+            DataSourceUtils.getConnection(owner.bean(DataSource.class)).setNetworkTimeout(Runnable::run, 100);
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Test
+    void aCommitThatIsLostWithItsConnectionIsUndone() {
+        script.once(
+                "owner completes",
+                () -> cluster.jdbc.queryForList(
+                        "select pg_terminate_backend(?, 30000)",
+                        owner.bean(JdbcTemplate.class).queryForObject("select pg_backend_pid()", Integer.class)));
+
+        assertThatThrownBy(() -> owner.shop.charge(order)).isInstanceOf(RuntimeException.class);
+
+        assertThat(finalUndos()).hasSize(1);
+        assertThat(tickets(order)).isZero();
+    }
+
+    @OnEachDatabase
+    void theRollbackOfTheCallersTransactionUndoesASuccess(Database database) {
+        use(database);
+        Receipt receipt = owner.transaction().execute(status -> {
+            status.setRollbackOnly();
+            return owner.shop.charge(order);
+        });
+
+        assertThat(finalUndos()).extracting(undo -> undo.context().result()).containsExactly(receipt);
+        assertThat(survivor.shop.charge(order).node()).isEqualTo("survivor");
+    }
+
+    @OnEachDatabase
+    void aRollbackToASavepointUndoesOnlyTheLaterOperation(Database database) {
+        use(database);
+        Order earlier = newOrder();
+        owner.transaction().executeWithoutResult(status -> {
+            owner.shop.charge(earlier);
+            Object savepoint = status.createSavepoint();
+            owner.shop.charge(order);
+            status.rollbackToSavepoint(savepoint);
+        });
+
+        assertThat(finalUndos()).hasSize(1);
+        assertThat(undos(earlier)).isEmpty();
+        assertThat(survivor.shop.charge(earlier).node()).isEqualTo("owner");
+        assertThat(survivor.shop.charge(order).node()).isEqualTo("survivor");
+    }
+
+    @OnEachDatabase
+    void aSuccessCountsInATransactionWhoseSnapshotIsOlderThanTheIntent(Database database) {
+        use(database);
+        Receipt receipt = chargeAfterSnapshot();
+
+        assertThat(finalUndos()).isEmpty();
+        assertThat(survivor.shop.charge(order)).isEqualTo(receipt);
+    }
+
+    @OnEachDatabase
+    void aTakeoverCountsInATransactionWhoseSnapshotIsOlderThanIt(Database database) {
+        use(database);
+        Held<Receipt> call = holdAt("owner charges", this::chargeAfterSnapshot);
+        owner.pauseUnnoticed();
+        awaitRecovery();
+        owner.resume();
+
+        // PostgreSQL answers the insert with a serialization failure
+        assertThatThrownBy(call::finish)
+                .isInstanceOfAny(DurableOperationException.class, ConcurrencyFailureException.class);
+
+        assertThat(tickets(order)).isZero();
+        assertThat(finalUndos()).hasSize(2);
+    }
+
+    private Receipt chargeAfterSnapshot() {
+        TransactionTemplate transaction = owner.transaction();
+        transaction.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
+        return transaction.execute(status -> {
+            owner.bean(JdbcTemplate.class).queryForList("select id from coordination_operation_end");
+            return owner.shop.charge(order);
+        });
+    }
+
+    /** Transactions that cannot carry the verdict. */
+    enum Foreign {
+        READ_ONLY,
+        OTHER_DATA_SOURCE
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theVerdictFollowsTheCommitOfATransactionThatCannotCarryIt(Foreign kind) {
+        Receipt receipt = transaction(kind).execute(status -> owner.shop.pay(order));
+
+        assertThat(finalUndos()).isEmpty();
+        assertThat(survivor.shop.pay(order)).isEqualTo(receipt);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCrashBetweenSuchACommitAndTheVerdictIsUndone(Foreign kind) {
+        pauseAt("owner before end", () -> transaction(kind).execute(status -> owner.shop.pay(order)));
+
+        assertThat(awaitRecovery()).hasSize(1);
+    }
+
+    private TransactionTemplate transaction(Foreign kind) {
+        if (kind == Foreign.OTHER_DATA_SOURCE) {
+            return new TransactionTemplate(new JdbcTransactionManager(cluster.jdbc.getDataSource()));
+        }
+        TransactionTemplate readOnly = owner.transaction();
+        readOnly.setReadOnly(true);
+        return readOnly;
+    }
+
+    @Test
+    void aNewTransactionWithinTheBodyDoesNotCommitTheVerdict() {
+        TransactionTemplate inner = owner.transaction();
+        inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        script.once("owner charges", () -> {
+            inner.executeWithoutResult(
+                    status -> owner.bean(JdbcTemplate.class).update("insert into ticket values (?)", order.id()));
+            script.reach("owner goes on");
+        });
+
+        pauseAt("owner goes on", () -> owner.shop.charge(order));
+
+        assertThat(awaitRecovery()).hasSize(1);
+        assertThat(tickets(order)).isOne();
+    }
+
+    @Test
+    void aTimeoutUndoesAnOperationOnlyBeforeItsVerdict() {
+        Gate commit = script.hold("owner commits");
+        script.once("owner completes", () -> {
+            if (!owner.operations.current().orElseThrow().isCancelled()) {
+                script.reach("owner commits");
+            }
+        });
+        CompletableFuture<Receipt> first = async(() -> owner.shop.chargeInAHurry(order));
+        Cluster.await(() -> commit.isReached() || first.isDone());
+        boolean wasInTime = commit.isReached();
+
+        // The time-out of a later call shows that the time of the first one is over too
+        Order late = newOrder();
+        script.once("owner charges", () -> {
+            CompletableFuture<Boolean> cancelled = new CompletableFuture<>();
+            owner.operations.current().orElseThrow().onCancel(() -> cancelled.complete(true));
+            cancelled.orTimeout(Script.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+        });
+        assertThatThrownBy(() -> owner.shop.chargeInAHurry(late)).isInstanceOf(OperationTimeoutException.class);
+        commit.open();
+
+        Cluster.await(first::isDone);
+        cluster.awaitAllClosed();
+        // After a pause of the JVM, the first call may have timed out before its verdict too
+        assertThat(first.isCompletedExceptionally()).isEqualTo(!wasInTime);
+        assertThat(tickets(order)).isEqualTo(wasInTime ? 1 : 0);
+        assertThat(tickets(late)).isZero();
+        assertThat(script.undos).hasSize(script.count("owner charges") - tickets(order));
+    }
+
+    @Test
+    void anOwnerThatCannotReachTheDatabaseEndsItsOperationsWhenItCan() {
+        survivor.stopScans();
+        Order succeeding = newOrder();
+        Held<Receipt> success = holdAt("owner charges", () -> owner.shop.pay(succeeding));
+        Held<Receipt> failure = holdAt("owner charges", () -> owner.shop.charge(order));
+        owner.disconnect();
+
+        success.gate().open();
+        assertThatThrownBy(failure::finish).isInstanceOf(RuntimeException.class);
+        Cluster.await(() -> script.count("owner before end") > 1);
+        owner.resume();
+
+        assertThat(success.finish().node()).isEqualTo("owner");
+        assertThat(finalUndos()).extracting(Undo::node).containsExactly("owner");
+        assertThat(undos(succeeding)).isEmpty();
+    }
+
+    @Test
+    void aVerdictWhoseAnswerIsLostIsSentAgain() {
+        script.once("owner after end", Script::fail);
+
+        Receipt receipt = owner.shop.pay(order);
+
+        assertThat(finalUndos()).isEmpty();
+        assertThat(survivor.shop.pay(order)).isEqualTo(receipt);
+    }
+}
