@@ -105,7 +105,7 @@ public interface Journal {
     /** Applies changes in one transaction. A crash of the database may lose it. */
     void write(List<Change> changes);
 
-    /** {@return the open attempts with a step under one of these locks, the latest first} Those that have succeeded with all their steps are left out. */
+    /** {@return the open attempts with a step under one of these locks, the latest of each owner first} Those that have succeeded with all their steps are left out. */
     List<String> attemptsUnder(Collection<Resource> locks);
 
     /**

@@ -108,7 +108,6 @@ final class Takeover {
         return null;
     }
 
-    /** The latest first. */
     List<String> attemptsUnder(Collection<Resource> locks, Set<String> own) {
         return context.journal().get().attemptsUnder(locks).stream()
                 .filter(id -> !own.contains(id))
@@ -176,8 +175,8 @@ final class Takeover {
             return reportUnknown(attempt, seen, unreadable);
         }
         if (attempt.hasCrashedTooOften()) {
-            String problem = "Its instance has died during each of the last " + seen.crashes()
-                    + " tries to undo it. Only an operator starts another.";
+            String problem = "The last " + seen.crashes()
+                    + " tries to undo it have reported no end, so the rollback may kill its instance. Only an operator starts another.";
             return report(attempt, seen, seen.delayed(problem, NEVER));
         }
         long leaseMark = owner.holdLease();

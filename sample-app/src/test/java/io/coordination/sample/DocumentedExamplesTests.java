@@ -16,8 +16,10 @@ class DocumentedExamplesTests {
 
     private static final Path ROOT = Path.of("..");
     private static final Pattern EXAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
-    private static final List<String> TESTS =
-            List.of("sample-app/src/test/java", "coordination-test/src/test/java/io/coordination/test/competition");
+    private static final List<String> TESTS = List.of(
+            "sample-app/src/test/java",
+            "coordination-test/src/test/java/io/coordination/test/competition",
+            "coordination-spring-boot-starter/src/test/java/io/coordination/test/crash");
 
     @Test
     void eachExampleIsPartOfATest() {

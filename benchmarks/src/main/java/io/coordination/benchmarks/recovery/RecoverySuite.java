@@ -104,7 +104,7 @@ public final class RecoverySuite {
                                 + Shop.CONCURRENCY
                                 + "`, and otherwise the default settings. With an `id` it also keeps each result, as DBOS does.",
                         "Each contender is warmed up until the JIT compiler is quiet, for at most 45 s.",
-"The starter opens its usual connections beside the pool. So the peers get a second pool of the same size for their own statements.",
+                        "The starter opens its usual connections beside the pool. So the peers get a second pool of the same size for their own statements.",
                         "DBOS Transact " + Machine.version(DBOS.class)
                                 + " runs a workflow without a queue. Its one step calls the `@Transactional` method. That is cheaper than its transactional step, but a crash can repeat the sale.",
                         "db-scheduler " + Machine.version(Scheduler.class) + " has " + THREADS

@@ -1,7 +1,5 @@
 package io.coordination.benchmarks.recovery;
 
-import java.lang.management.CompilationMXBean;
-import java.lang.management.ManagementFactory;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Page;
 import io.coordination.benchmarks.report.Spread;
@@ -9,6 +7,8 @@ import io.coordination.benchmarks.stores.Schedule;
 import io.coordination.benchmarks.stores.Servers;
 import io.coordination.benchmarks.stores.Store;
 import io.coordination.benchmarks.stores.Trials;
+import java.lang.management.CompilationMXBean;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
