@@ -1,6 +1,7 @@
 package io.coordination.journal;
 
 import io.coordination.operation.InterceptedCall;
+import io.coordination.operation.OnAbandoned;
 import io.coordination.operation.Operation;
 import io.coordination.operation.OperationContext;
 import io.coordination.operation.OperationOptions;
@@ -8,6 +9,8 @@ import io.coordination.operation.Priority;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SerialTask;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -181,11 +184,23 @@ final class Recovery {
                 && !attempt.isWaiting()
                 && owner.isOrphan(attempt)
                 && takeover.closeWithoutRollback(attempt) == null) {
-            Operation<String> recovery =
-                    operation(() -> takeover.undoOrphan(attempt)).withPriority(Priority.CRITICAL);
+            Operation<String> recovery = operation(() -> takeover.undoOrphan(attempt))
+                    .withPriority(Priority.CRITICAL)
+                    // A rollback may wait for a row that a paused owner has locked, and no interrupt ends that
+                    .withOptions(options -> options.withTimeout(timeoutOf(attempt))
+                            .withInterrupt(false)
+                            .withCancelGrace(Duration.ZERO)
+                            .withOnAbandoned(OnAbandoned.RELEASE_SLOT));
             String key = attempt.root().intent().key();
             Object unused = context.executor().get().execute(key.isEmpty() ? recovery : recovery.withKey(key));
         }
+    }
+
+    private Duration timeoutOf(StoredAttempt attempt) {
+        Duration all = attempt.unkept().stream()
+                .map(step -> step.intent().rollbackTimeout())
+                .reduce(context.settings().lease(), Duration::plus);
+        return Collections.min(List.of(all, OperationOptions.LONGEST));
     }
 
     private static <T extends @Nullable Object> Operation<T> operation(Callable<T> work) {

@@ -2,6 +2,7 @@ package io.coordination.spring.method;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.coordination.annotation.AtomicOperation;
@@ -9,11 +10,14 @@ import io.coordination.journal.DurableOperation;
 import io.coordination.journal.DurableOperationException;
 import io.coordination.journal.DurableOperations;
 import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.operation.Operation;
 import io.coordination.operation.RollbackContext;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -211,6 +215,35 @@ class DurableMethodsTests {
                         .execute(charge.of(order(1), context -> "again").withId("one")))
                 .isEqualTo("paid");
         Awaitility.await().untilAsserted(() -> assertThat(undone).hasSize(1).isEqualTo(attempts));
+    }
+
+    @Test
+    void aRecoveryThatHangsGivesUpTheOnlySlot() throws InterruptedException {
+        ConfigurableApplicationContext application = applications.start(List.of(), SHORT_LEASE);
+        AtomicOperationExecutor executor = application.getBean(AtomicOperationExecutor.class);
+        Semaphore lockedRow = new Semaphore(0);
+        DurableOperation<Order, Void> pay = application
+                .getBean(DurableOperations.class)
+                .define("pay", Order.class, Void.class)
+                .rollback((order, context) -> {
+                    if (executor.current().orElseThrow().name().equals("pay")) {
+                        throw new IllegalStateException("Left to recovery");
+                    }
+                    lockedRow.acquireUninterruptibly();
+                })
+                .register();
+        Operation<Void> failing = pay.of(order(1), context -> {
+                    throw new IllegalArgumentException();
+                })
+                .withOptions(options -> options.withRollbackAttempts(1).withRollbackTimeout(Duration.ofMillis(100)));
+        try {
+            assertThatIllegalArgumentException().isThrownBy(() -> executor.execute(failing));
+            Awaitility.await().until(lockedRow::hasQueuedThreads);
+            assertThat(executor.submit(Operation.of("next", context -> "ran")).result())
+                    .succeedsWithin(Duration.ofSeconds(30));
+        } finally {
+            lockedRow.release();
+        }
     }
 
     @Test

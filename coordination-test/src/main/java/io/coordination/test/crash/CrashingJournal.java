@@ -1,5 +1,6 @@
 package io.coordination.test.crash;
 
+import io.coordination.jdbc.Dialect.Commit;
 import io.coordination.journal.Change;
 import io.coordination.journal.End;
 import io.coordination.journal.Intent;
@@ -260,6 +261,11 @@ final class CrashingJournal implements Journal {
     @Override
     public List<String> attemptsUnder(Collection<Resource> locks) {
         return journal.attemptsUnder(locks);
+    }
+
+    @Override
+    public boolean isPoolExhausted() {
+        return journal.isPoolExhausted();
     }
 
     @Override

@@ -89,7 +89,7 @@ public final class OperationCrashes {
      * @throws AssertionError if a rollback fails, or they take more than 30 s; another call tries again at once
      */
     public void recover() {
-        for (Crash crash : open) {
+        for (Crash crash : List.copyOf(open)) {
             if (!crash.recovery.getNow("").isEmpty()) {
                 crash.recovery = new CompletableFuture<>();
                 boolean unused = operations.retry(Objects.requireNonNull(crash.attempt()));
