@@ -1,6 +1,5 @@
 package io.coordination.jdbc;
 
-import io.coordination.jdbc.Dialect.Commit;
 import io.coordination.journal.End;
 import io.coordination.journal.Journal;
 import java.util.function.Consumer;

@@ -1,6 +1,5 @@
 package io.coordination.test.crash;
 
-import io.coordination.jdbc.Dialect.Commit;
 import io.coordination.journal.Change;
 import io.coordination.journal.End;
 import io.coordination.journal.Intent;
