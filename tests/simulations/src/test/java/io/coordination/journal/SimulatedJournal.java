@@ -48,7 +48,9 @@ record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements
             return answer;
         };
         if (walk.strikes(failsOnceIn)) {
-            leaveUnanswered(traced::get);
+            leaveUnanswered(() -> {
+                Object unused = traced.get();
+            });
             walk.say(instance, "gets no answer to", name, subject);
             instance.proceed();
             throw new NoAnswerException();
