@@ -56,7 +56,10 @@ final class Closings {
             owner.leave(attempt.id);
             return;
         }
-        Runnable closing = () -> closeNow(attempt, success);
+        runOrRetry(attempt, () -> closeNow(attempt, success));
+    }
+
+    private void runOrRetry(RunningAttempt attempt, Runnable closing) {
         try {
             closing.run();
         } catch (RuntimeException | Error failure) {
@@ -96,14 +99,20 @@ final class Closings {
             owner.release(attempt.rootId(), release.aborts(), attempt.problem());
         }
         owner.leave(attempt.id);
-        if (closing instanceof Attempt.Closing.Repeat repeat
-                && !repeat.steps().isEmpty()
-                && !lateSteps.write(attempt, repeat.steps())) {
-            failed.add(() -> closeNow(attempt, null));
-            retrying.requestAfter(context.settings().pollInterval());
-            return;
+        if (closing instanceof Attempt.Closing.Repeat repeat && !repeat.steps().isEmpty()) {
+            runOrRetry(attempt, () -> repeat(attempt, repeat.steps()));
+        } else {
+            recoverNow.run();
         }
-        recoverNow.run();
+    }
+
+    private void repeat(RunningAttempt attempt, List<Attempt.Late> steps) {
+        if (lateSteps.write(attempt, steps)) {
+            recoverNow.run();
+        } else {
+            failed.add(() -> repeat(attempt, steps));
+            retrying.requestAfter(context.settings().pollInterval());
+        }
     }
 
     private void retry() {

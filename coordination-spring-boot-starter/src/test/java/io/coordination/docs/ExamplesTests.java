@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.coordination.annotation.CausalListener;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.election.InstanceCoordinator;
+import io.coordination.operation.RollbackContext;
 import io.coordination.spring.autoconfigure.CoordinationProperties;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -92,7 +93,10 @@ class ExamplesTests {
         if (listener != null && method.getParameterTypes()[0] == Surroundings.Order.class) {
             Object unused =
                     context.getBean(CrossInstanceSynchronizer.class).publish(listener.topic(), Surroundings.ORDER);
-        } else if (listener == null && !method.isSynthetic() && !method.isAnnotationPresent(Bean.class)) {
+        } else if (listener == null
+                && !method.isSynthetic()
+                && !method.isAnnotationPresent(Bean.class)
+                && !List.of(method.getParameterTypes()).contains(RollbackContext.class)) {
             method.setAccessible(true);
             method.invoke(
                     context.getBean(method.getDeclaringClass()),

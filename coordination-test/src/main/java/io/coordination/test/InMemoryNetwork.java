@@ -149,7 +149,9 @@ public final class InMemoryNetwork {
         @Override
         public void close() {
             locked(() -> listening.remove(address(node)));
-            snapshot(pipe -> pipe.here.equals(node)).forEach(Pipe::close);
+            // After the running write, which the goodbye of a link may be waiting for
+            snapshot(pipe -> pipe.here.equals(node))
+                    .forEach(pipe -> locked(() -> later(Math.max(time.now().nanos(), pipe.wireFreeAt), pipe::close)));
         }
     }
 
