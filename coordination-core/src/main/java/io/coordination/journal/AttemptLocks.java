@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The locks of a running attempt: those of its operations, and the innermost one around each. All stay held until the attempt has ended, as their next
@@ -52,11 +50,6 @@ final class AttemptLocks {
     /** Runs a rollback under the kept locks, on any thread. */
     void runUnder(Callable<?> rollback) throws Exception {
         Rollbacks.runUnder(kept, rollback);
-    }
-
-    /** The kept leases, and the given one. */
-    List<Lease> with(@Nullable Lease own) {
-        return Stream.concat(Stream.ofNullable(own), kept.stream()).toList();
     }
 
     void release() {

@@ -222,9 +222,9 @@ final class DurableCall implements Journaled {
                 intent().attemptId());
         RollbackWatch watch = new RollbackWatch(
                 parts.context(),
+                parts.owner(),
                 intent(),
-                attempt().locks.with(given.lease()),
-                problem -> parts.owner()
+                (running, problem) -> parts.owner()
                         .reportHanging(attempt().rootId(), parts.owner().running(), problem));
         try {
             attempt().locks.runUnder(() -> {

@@ -87,11 +87,6 @@ public interface Journal {
     @Nullable
     Transaction transaction();
 
-    /** {@return whether all connections of the application's pool are known to be in use} Does not block. */
-    default boolean isPoolExhausted() {
-        return false;
-    }
-
     /** {@return a step with its end, as they were at one moment; null if it does not exist} */
     @Nullable
     StoredStep step(String stepId);

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Undoes the open attempts of earlier holders before the next holder of a lock begins its work. */
@@ -23,6 +24,16 @@ record LockGuard(Parts parts, Takeover takeover) implements LeaseGuard {
         // In this order, as the first survey may add the name meanwhile
         return (parts.recovery().awaitsFirstSurvey() || parts.definitions().hasLockName(name))
                 && !takeover.isAcquiring();
+    }
+
+    @Override
+    public Runnable waits(Consumer<String> refuse) {
+        if (parts.journal().transaction() == null) {
+            return () -> {};
+        }
+        Set<Consumer<String>> waiters = parts.owner().waitersInTransactions;
+        waiters.add(refuse);
+        return () -> waiters.remove(refuse);
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /** This process as the owner of attempts: its lease, and the attempts that it runs or undoes now. Safe for any thread. */
@@ -29,6 +30,9 @@ final class Owner {
     final LongAdder recovered = new LongAdder();
     final LongAdder storedResults = new LongAdder();
     final LongAdder refused = new LongAdder();
+
+    /** For each thread that waits for a guarded lock within a transaction, the action that refuses it. */
+    final Set<Consumer<String>> waitersInTransactions = ConcurrentHashMap.newKeySet();
 
     private final JournalContext context;
     private final OwnerLease lease;
@@ -113,6 +117,10 @@ final class Owner {
         String attempt = id + HexFormat.of().toHexDigits(attempts.incrementAndGet(), 12);
         boolean unused = enter(attempt);
         return attempt;
+    }
+
+    long attemptsBegun() {
+        return attempts.get();
     }
 
     /** Returns false if this process works on the attempt already. */

@@ -1,60 +1,72 @@
 package io.coordination.journal;
 
-import io.coordination.lock.Lease;
-import io.coordination.lock.LeaseGuard;
 import io.coordination.runtime.LogText;
+import io.coordination.runtime.RunningBody;
 import io.coordination.time.Scheduler;
 import java.time.Duration;
-import java.util.Collection;
-import java.util.function.Consumer;
+import java.util.Arrays;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches a running rollback until it is closed. It reports the time-out, and ends a wait in a circle: callers that wait for the rollback's lock within
- * their transactions can hold all connections, of which the rollback needs one.
+ * Watches the rollback that the calling thread runs, until it is closed. It reports the time-out, and ends a wait in a circle: callers that wait for
+ * locks within their transactions can hold all connections, while the rollback holds a lock and needs one. They may wait for a rollback of another
+ * instance that has the same problem, so the waiters of all guarded locks are refused.
  */
 final class RollbackWatch implements AutoCloseable {
 
-    /** Most rollbacks have ended by then, and no caller is refused for them. */
-    private static final Duration REFUSES_AFTER = Duration.ofSeconds(2);
+    /** A pool that is only busy has served the rollback by then. */
+    private static final Duration REFUSES_AFTER = Duration.ofSeconds(1);
 
-    /** Other callers get the freed connections first, and then wait for the lock too. */
-    private static final Duration REFUSAL_INTERVAL = Duration.ofMillis(20);
+    /** Other callers get the freed connections first, and then wait for a lock too. */
+    private static final Duration REFUSAL_INTERVAL = Duration.ofMillis(50);
+
+    private final RunningBody running = new RunningBody();
 
     private final JournalContext context;
+    private final Owner owner;
     private final Intent step;
-    private final Collection<Lease> leases;
     private final Scheduler.Scheduled timeout;
     private volatile Scheduler.@Nullable Scheduled check;
     private volatile boolean isClosed;
+    private volatile long attempts = -1;
 
     /** @param timedOut gets the problem, on another thread */
-    RollbackWatch(JournalContext context, Intent step, Collection<Lease> leases, Consumer<String> timedOut) {
+    RollbackWatch(JournalContext context, Owner owner, Intent step, BiConsumer<RunningBody, String> timedOut) {
         this.context = context;
+        this.owner = owner;
         this.step = step;
-        this.leases = leases;
-        this.timeout = context.after(
-                step.rollbackTimeout(),
-                () -> timedOut.accept("The rollback of \"" + step.name() + "\" has not ended within "
-                        + step.rollbackTimeout() + "."));
-        this.check = leases.isEmpty() ? null : context.after(REFUSES_AFTER, this::freeConnections);
+        String problem = "The rollback of \"" + step.name() + "\" has not ended within " + step.rollbackTimeout() + ".";
+        this.timeout = context.after(step.rollbackTimeout(), () -> timedOut.accept(running, problem));
+        this.check = context.after(REFUSES_AFTER, this::freeConnections);
     }
 
     private void freeConnections() {
-        if (isClosed) {
-            return;
+        long before = attempts;
+        attempts = owner.attemptsBegun();
+        // While operations begin, connections come free by themselves
+        if (attempts == before && !owner.waitersInTransactions.isEmpty() && waitsForConnection()) {
+            String reason =
+                    "This caller waited within a transaction, while the rollback of " + LogText.of(step.operationId())
+                            + " waited for a connection of the exhausted pool. Try again, and take the lock before the transaction.";
+            owner.waitersInTransactions.forEach(refuse -> refuse.accept(reason));
         }
-        if (context.journal().get().isPoolExhausted()) {
-            String reason = "The rollback of " + LogText.of(step.operationId())
-                    + " has the lock, and may be waiting for a connection of the exhausted pool. Try again, and take the lock before the transaction.";
-            leases.forEach(lease -> LeaseGuard.refuseWaiters(lease, reason));
+        if (!isClosed) {
+            check = context.after(REFUSAL_INTERVAL, this::freeConnections);
         }
-        check = context.after(REFUSAL_INTERVAL, this::freeConnections);
+    }
+
+    private boolean waitsForConnection() {
+        Throwable stack = running.stack();
+        return stack != null
+                && Arrays.stream(stack.getStackTrace())
+                        .anyMatch(frame -> frame.getMethodName().equals("getConnection"));
     }
 
     @Override
     public void close() {
         isClosed = true;
+        running.leave();
         timeout.cancel();
         Scheduler.Scheduled next = check;
         if (next != null) {

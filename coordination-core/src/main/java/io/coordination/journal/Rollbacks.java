@@ -8,7 +8,6 @@ import io.coordination.operation.BodyOutcome;
 import io.coordination.operation.RollbackContext;
 import io.coordination.operation.RollbackReport;
 import io.coordination.runtime.Observers;
-import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.SanitizingLogger;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Runs the rollbacks of stored steps, with the arguments and results that the journal has. */
-record Rollbacks(JournalContext context, Definitions definitions) {
+record Rollbacks(JournalContext context, Owner owner, Definitions definitions) {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
@@ -88,10 +87,10 @@ record Rollbacks(JournalContext context, Definitions definitions) {
         Intent intent = undoable.step().intent();
         RollbackContext given = contextOf(undoable, held, tries);
         long began = context.time().nanos();
-        RunningBody running = new RunningBody();
+
         AtomicBoolean isLate = new AtomicBoolean();
         List<Lease> leases = List.copyOf(held.values());
-        RollbackWatch watch = new RollbackWatch(context, intent, leases, problem -> {
+        RollbackWatch watch = new RollbackWatch(context, owner, intent, (running, problem) -> {
             isLate.set(true);
             running.interrupt();
             timedOut.accept(problem);
@@ -107,7 +106,6 @@ record Rollbacks(JournalContext context, Definitions definitions) {
             log.error("The rollback of {} failed, try {}", intent.operationId(), tries, failed);
         } finally {
             watch.close();
-            running.leave();
         }
         RollbackReport report = new RollbackReport(
                 intent.operationId(),

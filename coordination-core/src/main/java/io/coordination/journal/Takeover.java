@@ -38,7 +38,7 @@ final class Takeover {
     Takeover(JournalContext context, Owner owner, Definitions definitions) {
         this.context = context;
         this.owner = owner;
-        this.rollbacks = new Rollbacks(context, definitions);
+        this.rollbacks = new Rollbacks(context, owner, definitions);
     }
 
     static DurableOperationException unfinished(String subject, String operationId, String problem) {

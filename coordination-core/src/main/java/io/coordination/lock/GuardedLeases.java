@@ -3,6 +3,7 @@ package io.coordination.lock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Passes new leases to their callers after the check of the {@link LeaseGuard}, if there is one. Re-entry needs no check. */
@@ -17,6 +18,21 @@ record GuardedLeases(@Nullable LeaseGuard guard) {
             }
         } catch (ExecutionException failed) {
             throw failed.getCause() instanceof RuntimeException refusal ? refusal : new IllegalStateException(failed);
+        }
+    }
+
+    /** Blocks until the waiter has its outcome. The guard may refuse it meanwhile. */
+    Outcome outcomeOf(Waiter waiter, BiConsumer<Waiter, Refusal> refuse)
+            throws InterruptedException, ExecutionException {
+        if (guard == null || waiter.isDone() || !guard.guards(waiter.resource.name())) {
+            return waiter.get();
+        }
+        Runnable over =
+                guard.waits(reason -> refuse.accept(waiter, Refusal.busy(null).withBottleneck(reason)));
+        try {
+            return waiter.get();
+        } finally {
+            over.run();
         }
     }
 

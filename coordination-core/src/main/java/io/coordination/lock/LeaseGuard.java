@@ -2,6 +2,7 @@ package io.coordination.lock;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * Delays the use of new leases until the work of earlier holders is undone. Durable operations implement it. Not for applications.
@@ -17,15 +18,9 @@ public interface LeaseGuard {
     CompletableFuture<?> check(List<Lease> leases);
 
     /**
-     * Ends the waits of this instance for the locks of a lease, as busy.
+     * The calling thread begins to block for a guarded lock. Returns the action to run when that is over.
      *
-     * @param reason sentences for their exceptions
+     * @param refuse ends the wait as busy, with sentences for the exception
      */
-    static void refuseWaiters(Lease lease, String reason) {
-        for (Lease each : lease.byResource().values()) {
-            if (each instanceof LeaseHandle handle) {
-                handle.refuseWaiters(Refusal.busy(null).withBottleneck(reason));
-            }
-        }
-    }
+    Runnable waits(Consumer<String> refuse);
 }

@@ -216,10 +216,6 @@ final class LeaseHandle implements Lease {
                 : Releases.NONE_PENDING;
     }
 
-    void refuseWaiters(Refusal refusal) {
-        step((lock, now) -> lock.waiters.callers().toList().forEach(waiter -> lock.refuse(waiter, refusal, now)));
-    }
-
     void prepareCallingThread() {
         manager.workListeners.beforeWork(this, grant.grantedAt.nanos());
     }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what a manager holds and waits for. A held permit has a status of its own, and the callers that wait for any permit are those of its lock. */
@@ -40,11 +41,8 @@ record LockStatuses(TimeSource time, List<Stripe> all, Function<Resource, Stripe
                 Duration held = Duration.ofNanos(Math.max(0, now - grant.grantedAt.nanos()));
                 found.add(new Acquisition(grant.waiter.holder, grant.waiter.thread, true, held));
             }
-            return found.addAll(lock.waiters
-                    .callers()
-                    .limit(maximum - found.size())
-                    .map(waiting)
-                    .toList());
+            return found.addAll(
+                    callers(lock).limit(maximum - found.size()).map(waiting).toList());
         });
         found.addAll(permits.callers(resource).stream()
                 .limit(maximum - found.size())
@@ -82,7 +80,7 @@ record LockStatuses(TimeSource time, List<Stripe> all, Function<Resource, Stripe
         return new LockStatus(
                 resource,
                 grant == null || grant.waiter instanceof Place ? null : held(grant, time.now()),
-                (int) lock.waiters.callers().count(),
+                (int) callers(lock).count(),
                 busy == null ? null : busy.holder(),
                 busy == null ? null : busy.elsewhere());
     }
@@ -93,6 +91,10 @@ record LockStatuses(TimeSource time, List<Stripe> all, Function<Resource, Stripe
                 ? new LockStatus(lock, null, callers, null)
                 : new LockStatus(
                         lock, status.held(), status.waiting() + callers, status.heldElsewhere(), status.elsewhere());
+    }
+
+    private static Stream<Waiter> callers(ResourceLock lock) {
+        return lock.waiters.queue.stream().filter(waiter -> !(waiter instanceof Place));
     }
 
     private static boolean isInUse(LockStatus status) {

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,7 @@ final class StripedLockManager implements DistributedLockManager {
     private final GuardedLeases guarded;
     private final LeaseHandle.Manager forHandles;
     private final Stripe.Step<LockOptions, Waiter> want = this::want;
+    private final BiConsumer<Waiter, Refusal> refuse = this::refuse;
     private final ThreadLocal<@Nullable Holder> holders = new ThreadLocal<>();
     private final WakeUps.@Nullable Subscription wakeUps;
 
@@ -288,12 +290,12 @@ final class StripedLockManager implements DistributedLockManager {
                 boolean unused = BriefSpin.until(waiter::isDone);
             }
             if (waiter.isDone() || waiter.triesOnce() || !frames.mayHoldLease()) {
-                return waiter.get();
+                return guarded.outcomeOf(waiter, refuse);
             }
             frames.publish();
             try (var blocked =
                     blockedHolders.add(waiter, PermitQueues.wantedBy(waiter), refusal -> refuse(waiter, refusal))) {
-                return waiter.get();
+                return guarded.outcomeOf(waiter, refuse);
             }
         } catch (InterruptedException interrupted) {
             giveUp(waiter);

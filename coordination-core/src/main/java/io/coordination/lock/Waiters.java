@@ -5,7 +5,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** The local waiters for one resource, in the order in which they came. */
 final class Waiters {
@@ -28,11 +27,6 @@ final class Waiters {
         List<Waiter> taken = take(waiter -> waiter.waitEnds() <= now.nanos());
         earliestEnd = queue.stream().mapToLong(Waiter::waitEnds).min().orElse(Long.MAX_VALUE);
         return taken;
-    }
-
-    /** Without the places of callers that wait for any permit. */
-    Stream<Waiter> callers() {
-        return queue.stream().filter(waiter -> !(waiter instanceof Place));
     }
 
     long due() {

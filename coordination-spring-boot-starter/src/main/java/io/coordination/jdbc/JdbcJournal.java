@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.function.Predicate;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -41,7 +40,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
     private final DedicatedConnections connections;
     private final CallersTransaction transaction;
     private final @Nullable CommitPipeline pipeline;
-    private final Predicate<DataSource> hasConnections;
+
     private final JournalTables tables;
     private final JournalInserts inserts;
     private final JournalChanges changes;
@@ -63,17 +62,15 @@ public final class JdbcJournal implements Journal, AutoCloseable {
     /**
      * Opens nothing yet.
      *
-     * @param hasConnections tells whether the data source can give a connection at once; true if that is unknown
      * @param transactions gets a listener if its commits can carry a verdict; null if the application has no single manager
      */
     public JdbcJournal(
             DataSource dataSource,
-            Predicate<DataSource> hasConnections,
             @Nullable PlatformTransactionManager transactions,
             JournalTable table,
             String nodeId,
             JournalSettings settings) {
-        this.hasConnections = hasConnections;
+
         pipeline = CommitPipeline.attachTo(transactions, dataSource);
         connections = DedicatedConnections.forOperations(dataSource, table);
         transaction = new CallersTransaction(dataSource);
@@ -161,11 +158,6 @@ public final class JdbcJournal implements Journal, AutoCloseable {
     @Override
     public @Nullable Transaction transaction() {
         return JournalTransaction.current(transaction, inserts, pipeline);
-    }
-
-    @Override
-    public boolean isPoolExhausted() {
-        return !hasConnections.test(transaction.dataSource());
     }
 
     @Override

@@ -128,7 +128,6 @@ public final class DurableOperationsAutoConfiguration {
             boolean isLate = databases.createJournal(durable.table());
             JdbcJournal journal = new JdbcJournal(
                     databases.ofApplication(),
-                    HikariPools::hasConnections,
                     transactions.getIfUnique(),
                     new JournalTable(durable.table(), databases.application),
                     own.nodeId(),

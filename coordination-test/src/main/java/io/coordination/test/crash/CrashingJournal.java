@@ -263,11 +263,6 @@ final class CrashingJournal implements Journal {
     }
 
     @Override
-    public boolean isPoolExhausted() {
-        return journal.isPoolExhausted();
-    }
-
-    @Override
     public Survey survey() {
         return journal.survey();
     }
