@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -81,8 +82,7 @@ class ForgedLogLinesTests {
     @Test
     void theThreadOfAHolderAndTheUserOfAnActionAreSanitized(CapturedOutput output) throws Exception {
         ConfigurableApplicationContext holder = start("REDIS", "holder", Application.class);
-        ConfigurableApplicationContext other =
-                start("REDIS", "other", Application.class, "--logging.level.io.coordination.lock=trace");
+        ConfigurableApplicationContext other = start("REDIS", "other", Application.class);
         Resource seat = Resource.named("seat");
         String name = Thread.currentThread().getName();
         Thread.currentThread().setName(TEXT);
@@ -90,6 +90,8 @@ class ForgedLogLinesTests {
                 .acquireAsync(seat, LockOptions.defaults())
                 .toCompletableFuture();
         Thread.currentThread().setName(name);
+        // Not earlier: the renamed thread may log the grant itself, and the log's pattern prints its name
+        LoggingSystem.get(getClass().getClassLoader()).setLogLevel("io.coordination.lock", LogLevel.TRACE);
         String target = "seat " + lease.get().token();
 
         assertThatExceptionOfType(LockNotAcquiredException.class)
