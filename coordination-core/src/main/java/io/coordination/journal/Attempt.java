@@ -60,7 +60,7 @@ final class Attempt {
         }
     }
 
-    final String id;
+    private final String id;
 
     private final Map<String, Step> steps = new TreeMap<>();
     private Verdict verdict = Verdict.OPEN;
@@ -98,7 +98,7 @@ final class Attempt {
     }
 
     /** An intent was not written, as another step has its operation id. */
-    void isDuplicate(String stepId) {
+    void discard(String stepId) {
         steps.remove(stepId);
     }
 

@@ -86,7 +86,7 @@ final class RunningAttempt {
         tell(attempt -> attempt.writes(intent));
         String holder = journal.begin(intent, owner.id);
         if (!holder.equals(intent.id())) {
-            tell(attempt -> attempt.isDuplicate(intent.id()));
+            tell(attempt -> attempt.discard(intent.id()));
             return holder;
         }
         if (!intent.isRoot()) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 record StoredAttempt(List<StoredStep> steps) {
 
-    /** After so many tries in a row that have killed their process, only an operator starts another. */
+    /** After so many tries in a row that have reported no end, only an operator starts another. */
     static final int MAXIMUM_CRASHES = 5;
 
     /** The answer to a call whose operation id a step has. */

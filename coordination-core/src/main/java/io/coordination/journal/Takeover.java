@@ -100,7 +100,10 @@ final class Takeover {
         for (String id : attemptsUnder(held.keySet(), own)) {
             boolean hasLeft = owner.awaitLeft(id, HOLDERS_WAIT);
             StoredAttempt attempt = context.read(id);
-            String problem = attempt.isOpen() ? hasLeft ? undoForHolder(attempt, held) : BUSY : "";
+            if (!attempt.isOpen()) {
+                continue;
+            }
+            String problem = hasLeft ? undoForHolder(attempt, held) : BUSY;
             if (!problem.isEmpty() && context.read(id).isOpen()) {
                 return new Unfinished(attempt.root().intent().operationId(), problem);
             }
@@ -141,11 +144,7 @@ final class Takeover {
                     return claimAndUndo(attempt, seen, held);
                 }
                 if (aborts.stream().map(context.journal().get()::end).anyMatch(Objects::isNull)) {
-                    return delay(
-                            attempt,
-                            seen.counted(),
-                            seen,
-                            "A transaction of its owner is still open. The owner may be paused.");
+                    return reportOpenTransaction(attempt, seen);
                 }
                 attempt = context.read(id);
             }
@@ -217,7 +216,9 @@ final class Takeover {
                 && root.progress().owner().equals(claim.owner());
     }
 
-    private String delay(StoredAttempt attempt, Progress next, Progress seen, String problem) {
+    private String reportOpenTransaction(StoredAttempt attempt, Progress seen) {
+        Progress next = seen.counted();
+        String problem = "A transaction of its owner is still open. The owner may be paused.";
         return report(attempt, seen, next.delayed(problem, context.settings().backoff(next.tries())));
     }
 
@@ -258,6 +259,11 @@ final class Takeover {
 
     static void release(Collection<Lease> leases) {
         leases.forEach(Lease::close);
-        leases.forEach(Lease::closeAndWait);
+        for (Lease lease : leases) {
+            if (!lease.closeAndWait()) {
+                // The store does not answer, and each further wait would be as long
+                return;
+            }
+        }
     }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param took with all attempts
  * @param timedOut whether it did not end in time
  * @param failure why it failed; null if it did not
- * @param again an operation that repeats the rollback, with its key, lock and surroundings; null unless it has ended with a failure, and if it is durable
+ * @param again an operation that repeats the rollback, with its key, lock and surroundings; null if it has not failed, or is durable
  * @param isDurable whether the journal of durable operations repeats the rollback until it succeeds
  * @param recoveredFrom the node id of the instance that left the operation open in the journal; null if the rollback ran as part of the call
  */

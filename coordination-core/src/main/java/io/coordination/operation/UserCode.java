@@ -1,6 +1,5 @@
 package io.coordination.operation;
 
-import io.coordination.CoordinationException;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseFrame;
 import io.coordination.lock.LeaseLostException;
@@ -23,6 +22,9 @@ final class UserCode {
 
     /** Whether the code was begun; what comes before it may fail as well. */
     boolean reached;
+
+    /** Whether an interceptor has not let the rollback begin. Its exception then says why, and has no stack of interest. */
+    private boolean isHeldBack;
 
     @Nullable
     Throwable thrown;
@@ -107,7 +109,7 @@ final class UserCode {
     /** Runs a rollback. The cause that ended the body does not interrupt it. */
     void runRollback(OperationCall<?> undoes, Rollback own, RollbackContext context) {
         OperationInterceptor interceptor = undoes.interceptor;
-        Rollback rollback = interceptor == null ? own : given -> interceptor.undo(own, given);
+        Rollback rollback = interceptor == null ? own : given -> intercept(interceptor, own, given);
         InterruptibleThread shield = interruptible();
         shield.shield();
         RunningBody inside = new RunningBody();
@@ -126,8 +128,8 @@ final class UserCode {
             }
         } catch (Throwable failure) {
             thrown = failure;
-            if (interceptor != null && failure instanceof CoordinationException postponed) {
-                log.warn("The rollback of {} is left to its journal: {}", undoes, postponed.getMessage());
+            if (isHeldBack) {
+                log.warn("{}", failure.getMessage());
             } else {
                 log.error("The rollback of {} failed, attempt {}", undoes, context.attempt(), failure);
             }
@@ -140,6 +142,18 @@ final class UserCode {
             threads.enter(before);
             shield.unshield();
         }
+    }
+
+    private void intercept(OperationInterceptor interceptor, Rollback rollback, RollbackContext context)
+            throws Exception {
+        isHeldBack = true;
+        interceptor.undo(
+                given -> {
+                    isHeldBack = false;
+                    rollback.undo(given);
+                },
+                context);
+        isHeldBack = false;
     }
 
     @SuppressWarnings("try") // closing the frame is its use

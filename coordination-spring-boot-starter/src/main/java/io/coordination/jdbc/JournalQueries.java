@@ -30,7 +30,7 @@ record JournalQueries(JournalTables tables) {
     record Range(String first, String last) {}
 
     Function<Range, List<StoredStep>> steps(List<Range> batch) {
-        Map<String, StoredStep> found = new HashMap<>();
+        NavigableMap<String, StoredStep> found = new TreeMap<>();
         tables.query(
                         Purpose.RENEWAL,
                         dialect -> new Sql("")
@@ -41,9 +41,9 @@ record JournalQueries(JournalTables tables) {
                                                 dialect, "s.id between ? and ?", range.first(), range.last())),
                         JournalRows::step)
                 .forEach(step -> found.put(step.intent().id(), step));
-        NavigableMap<String, StoredStep> ordered = new TreeMap<>(found);
+
         return range -> List.copyOf(
-                ordered.subMap(range.first(), true, range.last(), true).values());
+                found.subMap(range.first(), true, range.last(), true).values());
     }
 
     private Sql stepsWhere(Dialect dialect, String condition, Object... values) {

@@ -23,13 +23,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.springframework.boot.actuate.audit.AuditEvent;
-import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Configuration;
-import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -109,8 +104,8 @@ class DurableListenersOverHttpTests {
 
     @Test
     void thePageDiscardsOnlyTheLetterOfOneInstance() throws Exception {
-        web = start("web", ALLOW_ORDERS, Application.class, Board.class);
-        start("other", ALLOW_ORDERS, Application.class, Board.class);
+        web = start("web", ALLOW_ORDERS, AuditedApplication.class, Board.class);
+        start("other", ALLOW_ORDERS, AuditedApplication.class, Board.class);
         publish(web, "returns", 1);
         eventually(() -> {
             JsonNode page = page();
@@ -240,11 +235,11 @@ class DurableListenersOverHttpTests {
     }
 
     private void startWeb(String... arguments) {
-        web = start("web", arguments, Application.class);
+        web = start("web", arguments, AuditedApplication.class);
     }
 
     private ConfigurableApplicationContext startWorker(String... arguments) {
-        return start("worker", arguments, Application.class, Shipping.class);
+        return start("worker", arguments, AuditedApplication.class, Shipping.class);
     }
 
     private ConfigurableApplicationContext start(String node, String[] arguments, Class<?>... sources) {
@@ -327,21 +322,7 @@ class DurableListenersOverHttpTests {
     }
 
     private List<String> audited() {
-        return web.getBean(Application.class).audited.stream()
-                .map(AuditEvent::getType)
-                .toList();
-    }
-
-    @Configuration(proxyBeanMethods = false)
-    @EnableAutoConfiguration
-    static class Application {
-
-        private final List<AuditEvent> audited = new CopyOnWriteArrayList<>();
-
-        @EventListener
-        void audit(AuditApplicationEvent event) {
-            audited.add(event.getAuditEvent());
-        }
+        return web.getBean(AuditedApplication.class).auditedTypes();
     }
 
     static class Board {

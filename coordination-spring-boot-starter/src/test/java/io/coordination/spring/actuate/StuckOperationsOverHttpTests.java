@@ -26,13 +26,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.springframework.boot.actuate.audit.AuditEvent;
-import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Configuration;
-import org.springframework.context.event.EventListener;
 import tools.jackson.databind.JsonNode;
 
 /** An operator looks after durable operations whose rollback fails. Only an order starts a further try, as the backoff is an hour. */
@@ -236,7 +231,7 @@ class StuckOperationsOverHttpTests {
     }
 
     private ConfigurableApplicationContext start(String node, String... arguments) {
-        running.push(new SpringApplicationBuilder(Application.class)
+        running.push(new SpringApplicationBuilder(AuditedApplication.class)
                 .properties(
                         "server.port=0",
                         "spring.application.name=" + application,
@@ -329,20 +324,6 @@ class StuckOperationsOverHttpTests {
     }
 
     private List<String> audited() {
-        return web.getBean(Application.class).audited.stream()
-                .map(AuditEvent::getType)
-                .toList();
-    }
-
-    @Configuration(proxyBeanMethods = false)
-    @EnableAutoConfiguration
-    static class Application {
-
-        private final List<AuditEvent> audited = new CopyOnWriteArrayList<>();
-
-        @EventListener
-        void audit(AuditApplicationEvent event) {
-            audited.add(event.getAuditEvent());
-        }
+        return web.getBean(AuditedApplication.class).auditedTypes();
     }
 }

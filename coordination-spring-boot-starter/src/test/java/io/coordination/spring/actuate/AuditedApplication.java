@@ -1,0 +1,26 @@
+package io.coordination.spring.actuate;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.springframework.boot.actuate.audit.AuditEvent;
+import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
+
+/** An application that keeps its audit events. */
+@Configuration(proxyBeanMethods = false)
+@EnableAutoConfiguration
+class AuditedApplication {
+
+    final List<AuditEvent> audited = new CopyOnWriteArrayList<>();
+
+    @EventListener
+    void audit(AuditApplicationEvent event) {
+        audited.add(event.getAuditEvent());
+    }
+
+    List<String> auditedTypes() {
+        return audited.stream().map(AuditEvent::getType).toList();
+    }
+}
