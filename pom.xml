@@ -359,6 +359,9 @@
                                 <exclude>${hidden.types}</exclude>
                                 <!-- An attribute with a default breaks no program, but is reported as an abstract method -->
                                 <exclude>io.coordination.annotation.WithLock#permits()</exclude>
+                                <exclude>io.coordination.annotation.SchedulerLock#key()</exclude>
+                                <exclude>io.coordination.annotation.SchedulerLock#retriesAfterCrash()</exclude>
+                                <exclude>io.coordination.annotation.SchedulerLock#catchUp()</exclude>
                                 <exclude>io.coordination.annotation.AtomicOperation#durable()</exclude>
                                 <exclude>io.coordination.annotation.AtomicOperation#formerNames()</exclude>
                                 <exclude>io.coordination.annotation.CausalListener#oncePerApplication()</exclude>

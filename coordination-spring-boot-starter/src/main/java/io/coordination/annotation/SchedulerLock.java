@@ -8,17 +8,16 @@ import java.lang.annotation.Target;
 import org.springframework.core.annotation.AliasFor;
 
 /**
- * A scheduled method that runs on one instance at a time. Other instances skip it while the lock is held. It is {@link WithLock} with settings for
- * schedules.
+ * A scheduled method that runs once for each tick, on one of the instances. The store remembers the last tick, and runs never overlap.
  *
  * <pre>{@code
  * @Scheduled(cron = "0 0 * * * *")
- * @SchedulerLock(name = "invoices", minimumHold = "30s")
+ * @SchedulerLock(name = "invoices")
  * public void sendInvoices() { ... }
  * }</pre>
  *
- * <p>The lease renews itself for as long as the method runs, so its length is not a guess at how long that may be. The minimum hold keeps others out although the
- * method was quick: give it more than the clocks of the instances differ by, and less than the time between two runs.
+ * <p>Each call takes the lock, as {@link WithLock} does, and is skipped while the lock is busy. A direct call does only that, and is no tick. The lease
+ * renews itself for as long as the method runs, so its length is not a guess at how long that may be.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
@@ -29,6 +28,16 @@ public @interface SchedulerLock {
     /** {@return as {@link WithLock#name()}} */
     @AliasFor(annotation = WithLock.class)
     String name() default "";
+
+    /** {@return as {@link WithLock#key()}} */
+    @AliasFor(annotation = WithLock.class)
+    String key() default "";
+
+    /** {@return how often a tick is repeated because the instance died during its run; at most 100} The method must tolerate a second run. */
+    int retriesAfterCrash() default 0;
+
+    /** {@return how many missed ticks are made up, each with one run; at most 1,000} These are the latest ones, so 1 means one run after any outage. */
+    int catchUp() default 0;
 
     /** {@return as {@link WithLock#minimumHold()}} */
     @AliasFor(annotation = WithLock.class)

@@ -5,6 +5,8 @@ import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
+import io.coordination.spring.job.ScheduledCall;
+import io.coordination.spring.job.ScheduledCalls;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +27,8 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
     private final Supplier<DistributedLockManager> locks;
     private final @Nullable LockProvider former;
     private final Map<String, Lease> leases = new ConcurrentHashMap<>();
+
+    private volatile @Nullable ScheduledCalls scheduled;
 
     /** Set while a former provider is called. It may be a decorator of another bean, which must not take the same lease again. */
     private static final ThreadLocal<Boolean> IN_FORMER = new ThreadLocal<>();
@@ -56,6 +60,17 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
         if (former != null && IN_FORMER.get() != null) {
             return former.lock(configuration);
         }
+        ScheduledCalls calls = scheduled;
+        ScheduledCall call = calls == null ? null : calls.enter(configuration.getName());
+        return call == null ? take(configuration) : ShedLockTick.lock(call, configuration, () -> take(configuration));
+    }
+
+    /** Lets the calls of the scheduler claim their ticks before they take a lock. */
+    void claimTicksOf(ScheduledCalls calls) {
+        scheduled = calls;
+    }
+
+    private Optional<SimpleLock> take(LockConfiguration configuration) {
         Resource resource = Resource.named(configuration.getName());
         LockOptions options = locks.get()
                 .optionsFor(resource)

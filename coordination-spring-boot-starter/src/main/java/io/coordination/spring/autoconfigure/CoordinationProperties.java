@@ -2,6 +2,7 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.annotation.OnStoreFailure;
 import io.coordination.annotation.WhenBusy;
+import io.coordination.jdbc.JobTable;
 import io.coordination.jdbc.MailboxTable;
 import io.coordination.jdbc.OutboxTable;
 import io.coordination.lock.LockOptions;
@@ -356,6 +357,7 @@ public record CoordinationProperties(
      * @param application Instances with the same one share locks, states, tokens and durable messages in these tables. The name of the application by default.
      * @param outboxTable Table of durable messages.
      * @param mailboxTable Table that carries messages between instances without a direct link. PostgreSQL needs it only where notifications do not arrive.
+     * @param jobTable Table of the last ticks and runs of scheduled jobs, beside that of the locks.
      */
     public record Jdbc(
             @Nullable String dataSource,
@@ -366,12 +368,13 @@ public record CoordinationProperties(
             @DefaultValue("embedded") SchemaInitialization initializeSchema,
             @Nullable String application,
             @DefaultValue(OutboxTable.DEFAULT_NAME) String outboxTable,
-            @DefaultValue(MailboxTable.DEFAULT_NAME) String mailboxTable) {
+            @DefaultValue(MailboxTable.DEFAULT_NAME) String mailboxTable,
+            @DefaultValue(JobTable.DEFAULT_NAME) String jobTable) {
 
         @ConstructorBinding
         public Jdbc {}
 
-        /** Without a name for the application, and with the usual outbox and mailbox. */
+        /** Without a name for the application, and with the usual names of the further tables. */
         public Jdbc(
                 @Nullable String dataSource,
                 String lockTable,
@@ -389,6 +392,30 @@ public record CoordinationProperties(
                     null,
                     OutboxTable.DEFAULT_NAME,
                     MailboxTable.DEFAULT_NAME);
+        }
+
+        /** With the usual table of jobs. */
+        public Jdbc(
+                @Nullable String dataSource,
+                String lockTable,
+                String fenceTable,
+                String inboxTable,
+                String stateTable,
+                SchemaInitialization initializeSchema,
+                @Nullable String application,
+                String outboxTable,
+                String mailboxTable) {
+            this(
+                    dataSource,
+                    lockTable,
+                    fenceTable,
+                    inboxTable,
+                    stateTable,
+                    initializeSchema,
+                    application,
+                    outboxTable,
+                    mailboxTable,
+                    JobTable.DEFAULT_NAME);
         }
     }
 

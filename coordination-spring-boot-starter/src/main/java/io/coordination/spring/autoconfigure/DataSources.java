@@ -181,6 +181,13 @@ final class DataSources {
         return initializer.isLate();
     }
 
+    /** Creates the table of scheduled jobs, beside that of the locks. */
+    TableInitializer createJobs() {
+        TableInitializer initializer = new TableInitializer(Table.JOB, jdbc, named(), () -> {});
+        run(initializer, jdbc.jobTable());
+        return initializer;
+    }
+
     private void run(TableInitializer initializer, String table) {
         if (beans instanceof DefaultSingletonBeanRegistry registry) {
             // It is no bean, and may wait for the database until the application ends

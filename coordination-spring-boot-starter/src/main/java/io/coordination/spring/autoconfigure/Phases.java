@@ -7,6 +7,9 @@ package io.coordination.spring.autoconfigure;
  */
 final class Phases {
 
+    /** Before the schedulers of the application stop, so that no tick is claimed for them. It does not wait. */
+    static final int JOBS = Integer.MAX_VALUE;
+
     /** Operations that are still to end may need everything below. */
     static final int OPERATIONS = Integer.MAX_VALUE / 4;
 
@@ -25,7 +28,7 @@ final class Phases {
     static final int CONNECTIONS_START = OPERATIONS - 257;
     /** Everything above may send frames to browsers. Before the locks, as the short timeout for the store counts from their end. */
     static final int FRAMES = OPERATIONS - 384;
-    /** Everything above may run durable operations. */
+    /** Everything above may run durable operations, and end jobs. */
     static final int JOURNAL = OPERATIONS - 448;
 
     /** Leases are given back while there are links. */

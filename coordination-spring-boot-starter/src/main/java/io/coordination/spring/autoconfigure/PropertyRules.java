@@ -7,6 +7,7 @@ import io.coordination.causal.SubscriberOptions;
 import io.coordination.election.GroupSettings;
 import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.InboxTable;
+import io.coordination.jdbc.JobTable;
 import io.coordination.jdbc.JournalTable;
 import io.coordination.jdbc.LockTable;
 import io.coordination.jdbc.MailboxTable;
@@ -170,6 +171,7 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
         accepted("jdbc.state-table", () -> new StateTable(jdbc.stateTable()));
         accepted("jdbc.outbox-table", () -> new OutboxTable(jdbc.outboxTable(), ""));
         accepted("jdbc.mailbox-table", () -> new MailboxTable(jdbc.mailboxTable()));
+        accepted("jdbc.job-table", () -> new JobTable(jdbc.jobTable(), ""));
         if (jdbc.dataSource() != null && jdbc.dataSource().isBlank()) {
             reject("jdbc.data-source", "Name a DataSource bean, or leave the property out.");
         }

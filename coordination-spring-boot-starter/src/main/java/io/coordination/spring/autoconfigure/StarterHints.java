@@ -1,7 +1,9 @@
 package io.coordination.spring.autoconfigure;
 
+import io.coordination.spring.job.SpringTasks;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 
@@ -25,6 +27,8 @@ final class StarterHints implements RuntimeHintsRegistrar {
         hints.resources().registerPattern("io/coordination/jdbc/*.sql");
         hints.resources().registerPattern("io/coordination/redis/*.lua");
         hints.resources().registerPattern("io/coordination/spring/page/page.*");
+        SpringTasks.WRAPPERS.forEach(name ->
+                hints.reflection().registerTypeIfPresent(classLoader, name, MemberCategory.ACCESS_DECLARED_FIELDS));
         LIBRARIES.forEach(name -> hints.reflection().registerTypeIfPresent(classLoader, name));
     }
 }

@@ -4,6 +4,7 @@ import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.InboxTable;
 import io.coordination.jdbc.JdbcDurableStore;
 import io.coordination.jdbc.JdbcLeaseStore;
+import io.coordination.jdbc.JobTable;
 import io.coordination.jdbc.JournalTable;
 import io.coordination.jdbc.LockTable;
 import io.coordination.jdbc.MailboxTable;
@@ -72,7 +73,10 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
         /** Several tables, whose names begin with that of the outbox. An application works without them. */
         DURABLE(JdbcDurableStore.SCRIPT, OutboxTable.DEFAULT_NAME, Jdbc::outboxTable),
         /** Several tables, which are created when the first durable operation is registered. */
-        OPERATION(JournalTable.SCRIPT, JournalTable.DEFAULT_NAME, jdbc -> JournalTable.DEFAULT_NAME);
+        OPERATION(JournalTable.SCRIPT, JournalTable.DEFAULT_NAME, jdbc -> JournalTable.DEFAULT_NAME),
+
+        /** Created for the first scheduled job. An application works without it. */
+        JOB(JobTable.SCRIPT, JobTable.DEFAULT_NAME, Jdbc::jobTable);
 
         private final String script;
         private final String nameInScript;
@@ -152,8 +156,8 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
 
     /** An application that has only added the starter must start on any embedded database. */
     private void failOrGoOnWithout(DataAccessException failure) {
-        if (table == Table.DURABLE) {
-            log.debug("The tables of durable topics could not be created", failure);
+        if (table == Table.DURABLE || table == Table.JOB) {
+            log.debug("The optional tables of {} could not be created", table.script, failure);
             return;
         }
         try (Connection connection = getDataSource().getConnection()) {

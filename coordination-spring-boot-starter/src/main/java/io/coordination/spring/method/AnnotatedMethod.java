@@ -13,6 +13,7 @@ record AnnotatedMethod(
         @Nullable LockedMethod lock,
         @Nullable OperationMethod operation,
         @Nullable LeaderMethod leader,
+        @Nullable JobMethod job,
         OperationGraph.@Nullable Declaration declared) {
 
     List<DeclaredLock> declaredLocks() {
@@ -34,6 +35,16 @@ record AnnotatedMethod(
                 default -> new BlockingCall(lock, transaction);
             };
         }
+        if (job == null) {
+            return onLeader(call);
+        }
+        // Only the leader may claim a tick
+        return job.locked().result().isPublisher()
+                ? new ReactiveJob(job, call)
+                : job.reporting(onLeader(job.claiming(call)));
+    }
+
+    private MethodCall onLeader(MethodCall call) {
         return leader == null ? call : leader.around(call);
     }
 }

@@ -7,6 +7,9 @@ import io.coordination.annotation.WithLock;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.spring.job.JobFinder;
+import io.coordination.spring.job.ScheduledCalls;
+import io.coordination.spring.job.ScheduledMethod;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -34,7 +37,7 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.ReflectionUtils;
 
 /** Reads annotated methods: all of them at start-up, to find everything that is wrong, and each again at its first call. */
-final class AnnotatedMethods {
+final class AnnotatedMethods implements JobFinder {
 
     private static final List<Class<? extends Annotation>> INTERCEPTED =
             List.of(WithLock.class, AtomicOperation.class, LeaderOnly.class);
@@ -46,15 +49,19 @@ final class AnnotatedMethods {
     private final ConfiguredLocks configured;
     private final RunningTransaction transaction;
     private final DurableMethods durable;
+    private final ScheduledCalls scheduled;
     private final Supplier<DistributedLockManager> locks;
     private final Supplier<AtomicOperationExecutor> executor;
     private final Supplier<InstanceCoordinator> coordinator;
+
+    private volatile boolean hasReadJob;
 
     AnnotatedMethods(
             ConfigurableBeanFactory beans,
             ConfiguredLocks configured,
             RunningTransaction transaction,
             DurableMethods durable,
+            ScheduledCalls scheduled,
             Supplier<DistributedLockManager> locks,
             Supplier<AtomicOperationExecutor> executor,
             Supplier<InstanceCoordinator> coordinator) {
@@ -62,6 +69,7 @@ final class AnnotatedMethods {
         this.configured = configured;
         this.transaction = transaction;
         this.durable = durable;
+        this.scheduled = scheduled;
         this.locks = locks;
         this.executor = executor;
         this.coordinator = coordinator;
@@ -98,6 +106,22 @@ final class AnnotatedMethods {
         return read.call(transaction);
     }
 
+    @Override
+    public @Nullable Job find(ScheduledMethod method) {
+        if (!isIntercepted(method.method()) || Mocks.isMock(method.target())) {
+            return null;
+        }
+        JobMethod job =
+                read(method.method(), method.targetClass(), new ArrayList<>()).job();
+        return job == null ? null : job.describe(method);
+    }
+
+    /** The methods of all beans are read before Spring schedules any. */
+    @Override
+    public boolean expectsJobs() {
+        return hasReadJob;
+    }
+
     /** Adds to {@code problems} what is wrong. */
     AnnotatedMethod read(Method method, Class<?> targetClass, List<String> problems) {
         int before = problems.size();
@@ -109,7 +133,7 @@ final class AnnotatedMethods {
             if (problems.size() == before) {
                 problems.add("the method is not annotated.");
             }
-            return new AnnotatedMethod(null, null, null, null);
+            return new AnnotatedMethod(null, null, null, null, null);
         }
         String objection = ReturnType.objectionTo(method);
         if (objection != null) {
@@ -117,6 +141,10 @@ final class AnnotatedMethods {
         }
         var ofLock = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
         LockedMethod lock = withLocks.isEmpty() ? null : LockedMethod.read(withLocks, ofLock, configured, locks);
+        JobMethod job = lock == null ? null : JobMethod.read(lock, withLocks, ofLock, scheduled);
+        if (job != null) {
+            hasReadJob = true;
+        }
         var ofOperation = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
         OperationMethod operation =
                 atomic == null ? null : OperationMethod.read(atomic, ofOperation, lock, durable, executor);
@@ -130,8 +158,8 @@ final class AnnotatedMethods {
         ofLeader.problems().forEach(what -> problems.add(several ? "@LeaderOnly: " + what : what));
         OperationGraph.Declaration declared = operation == null ? null : operation.declared();
         return problems.size() == before
-                ? new AnnotatedMethod(lock, operation, leader, declared)
-                : new AnnotatedMethod(null, null, null, declared);
+                ? new AnnotatedMethod(lock, operation, leader, job, declared)
+                : new AnnotatedMethod(null, null, null, null, declared);
     }
 
     /** The annotation, merged with the annotations that carry it; null if there is none, or it contradicts itself. */

@@ -5,6 +5,7 @@ import io.coordination.election.InstanceCoordinator;
 import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.spring.job.ScheduledCalls;
 import jakarta.validation.executable.ExecutableValidator;
 import org.springframework.aop.config.AopConfigUtils;
 import org.springframework.beans.factory.ObjectProvider;
@@ -52,6 +53,7 @@ public final class AnnotatedMethodsConfiguration {
     static AnnotatedMethods coordinationAnnotatedMethods(
             ConfigurableListableBeanFactory beans,
             ConfiguredLocks configured,
+            ScheduledCalls scheduled,
             ObjectProvider<RunningTransaction> transaction,
             ObjectProvider<DurableOperations> journal,
             ObjectProvider<DistributedLockManager> locks,
@@ -62,9 +64,16 @@ public final class AnnotatedMethodsConfiguration {
                 configured,
                 transaction.getIfAvailable(() -> RunningTransaction.NONE),
                 new DurableMethods(journal::getIfUnique),
+                scheduled,
                 SingletonSupplier.of(locks::getObject),
                 SingletonSupplier.of(operations::getObject),
                 SingletonSupplier.of(coordinators::getObject));
+    }
+
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static ScheduledCalls coordinationScheduledCalls() {
+        return new ScheduledCalls();
     }
 
     @Bean

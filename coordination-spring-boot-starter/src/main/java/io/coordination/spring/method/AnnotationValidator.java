@@ -1,6 +1,7 @@
 package io.coordination.spring.method;
 
 import io.coordination.annotation.CausalListener;
+import io.coordination.annotation.WhenBusy;
 import io.coordination.operation.AtomicOperationExecutor;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -128,6 +129,7 @@ final class AnnotationValidator implements SmartInitializingSingleton {
                 for (DeclaredLock lock : read.declaredLocks()) {
                     names.add(lock.name());
                     permits.check(lock.name(), lock.options().permits(), place, found);
+                    warnOfMissingKey(lock, method, place);
                 }
                 derived.check(read, method, beanName, place, found);
                 DurableMethod durable =
@@ -143,6 +145,20 @@ final class AnnotationValidator implements SmartInitializingSingleton {
                 listeners.read(beanName, type, method, place, found);
             }
             found.forEach(what -> problems.add(place + ": " + what));
+        }
+    }
+
+    /** A method that is called for each tenant would serve the first one only. */
+    private static void warnOfMissingKey(DeclaredLock lock, Method method, String place) {
+        if (lock.key() == null
+                && method.getParameterCount() > 0
+                && lock.whenBusy() == WhenBusy.SKIP
+                && !lock.options().minimumHold().isZero()) {
+            log.warn(
+                    "{}: calls with any arguments share the lock \"{}\", so each call during its minimum hold is skipped. To serve each"
+                            + " argument, give the annotation a key, such as key = \"#p0\".",
+                    place,
+                    lock.name());
         }
     }
 }

@@ -1,11 +1,9 @@
 package io.coordination.spring.method;
 
-import io.coordination.annotation.OnStoreFailure;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseFrame;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockNotAcquiredException;
-import io.coordination.lock.LockNotAcquiredException.Reason;
 import io.coordination.lock.LockSet;
 import io.coordination.lock.LockSets;
 import java.util.concurrent.CompletionStage;
@@ -28,10 +26,10 @@ record BlockingCall(LockedMethod method, RunningTransaction transaction) impleme
         } catch (InterruptedException interrupted) {
             throw CallInterruptedException.of("the lock " + wanted, method.method(), interrupted);
         } catch (LockNotAcquiredException refused) {
-            if (method.skips(refused)) {
+            if (method.skips(refused, invocation)) {
                 return method.result().skipped();
             }
-            if (refused.reason() != Reason.STORE_UNAVAILABLE || method.onStoreFailure() != OnStoreFailure.PROCEED) {
+            if (!method.proceedsAfter(refused)) {
                 throw refused;
             }
             log.warn("{} runs without its lock, as onStoreFailure says: {}", method.method(), refused.getMessage());

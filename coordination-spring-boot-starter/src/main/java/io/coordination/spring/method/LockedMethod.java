@@ -11,6 +11,7 @@ import io.coordination.lock.LockOptions;
 import io.coordination.lock.LockSet;
 import io.coordination.lock.OnLost;
 import io.coordination.lock.Resource;
+import io.coordination.spring.job.ScheduledCall;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.HashMap;
@@ -78,8 +79,12 @@ record LockedMethod(
         return declared.stream().anyMatch(lock -> lock.onStoreFailure() == policy);
     }
 
-    /** Whether to skip a call that was refused a lock. Logs each skipped call. */
-    boolean skips(LockNotAcquiredException refused) {
+    /** Whether to skip a call that was refused a lock. Logs each skipped call, and tells a job that it does not run. */
+    boolean skips(LockNotAcquiredException refused, MethodInvocation invocation) {
+        ScheduledCall scheduled = ScheduledCall.of(invocation);
+        if (scheduled != null && !proceedsAfter(refused)) {
+            scheduled.refused(refused.reason());
+        }
         boolean isSkipped = switch (refused.reason()) {
             case BUSY -> skipsWhenBusy(refused.resource().name());
             case STORE_UNAVAILABLE -> onStoreFailure() == OnStoreFailure.SKIP;
@@ -91,6 +96,10 @@ record LockedMethod(
             log.warn("{} was skipped: {}", method, refused.getMessage());
         }
         return isSkipped;
+    }
+
+    boolean proceedsAfter(LockNotAcquiredException refused) {
+        return refused.reason() == Reason.STORE_UNAVAILABLE && onStoreFailure() == OnStoreFailure.PROCEED;
     }
 
     /** All annotations with the name must skip. If a wrapper of the manager has changed the name, all annotations must. */

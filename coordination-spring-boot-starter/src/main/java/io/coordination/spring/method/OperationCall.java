@@ -52,6 +52,9 @@ final class OperationCall {
     /** Whether the call is skipped because others hold the lock. */
     boolean isSkippedBy(@Nullable Throwable failure) {
         LockedMethod lock = method.lock();
-        return !begun && lock != null && failure instanceof LockNotAcquiredException refused && lock.skips(refused);
+        return !begun
+                && lock != null
+                && failure instanceof LockNotAcquiredException refused
+                && lock.skips(refused, invocation);
     }
 }

@@ -25,7 +25,7 @@ record ReactiveCall(LockedMethod method) implements MethodCall {
                         method.locksOf(call), method.locks().get(), context)
                 .onErrorResume(
                         LockNotAcquiredException.class,
-                        refused -> method.skips(refused) ? Mono.empty() : Mono.error(refused));
+                        refused -> method.skips(refused, call) ? Mono.empty() : Mono.error(refused));
         return Flux.usingWhen(
                         acquisition,
                         held -> body(call, held).contextWrite(inside -> LeaseContext.with(inside, held)),

@@ -1,0 +1,34 @@
+package io.coordination.job;
+
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The right of one process to run one tick.
+ *
+ * @param owner stands for one {@link JobWatch}, and is never used again
+ * @param number tells the claims of an owner apart
+ * @param schedule the {@linkplain Timetable.Entry#id() id} of the schedule; {@link #NO_SCHEDULE} for a manual run
+ * @param maximumHold how long the run is expected to last at most
+ */
+record Claim(
+        String owner,
+        long number,
+        String schedule,
+        JobTick tick,
+        String instance,
+        Instant startedAt,
+        Duration maximumHold) {
+
+    static final String NO_SCHEDULE = "-";
+
+    boolean isSameAs(@Nullable Claim other) {
+        return other != null && owner.equals(other.owner) && number == other.number;
+    }
+
+    JobRun run(Instant until, JobRun.Outcome outcome, @Nullable String failure) {
+        return new JobRun(
+                tick, instance, startedAt, Duration.between(startedAt, Now.later(startedAt, until)), outcome, failure);
+    }
+}

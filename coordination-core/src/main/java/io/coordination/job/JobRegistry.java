@@ -1,0 +1,168 @@
+package io.coordination.job;
+
+import io.coordination.runtime.LogText;
+import io.coordination.time.Scheduler;
+import io.coordination.time.TimeSource;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the schedules of this instance, and calls each job when one of its ticks is due. Safe for any thread. */
+public final class JobRegistry implements ScheduledJobs {
+
+    /** One schedule of a job. */
+    @FunctionalInterface
+    public interface Registration {
+
+        /** Removes the schedule. A run that has begun goes on. */
+        void cancel();
+    }
+
+    private final JobWorker worker;
+    private final Supplier<JobStore> stores;
+    private final String instance;
+    private final Supplier<String> owners;
+    private final ThreadLocal<JobTick> current = new ThreadLocal<>();
+    private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
+
+    /**
+     * Uses neither the store nor a thread before the first job.
+     *
+     * @param stores is asked when the first job is added
+     * @param instance the node id, for the history
+     * @param owners draws random ASCII words that never repeat
+     * @param executor runs the calls of the store, one at a time
+     */
+    public JobRegistry(
+            Supplier<JobStore> stores,
+            String instance,
+            Supplier<String> owners,
+            Executor executor,
+            TimeSource time,
+            Scheduler scheduler) {
+        this.worker = new JobWorker(executor, time, scheduler);
+        this.stores = stores;
+        this.instance = instance;
+        this.owners = owners;
+    }
+
+    /**
+     * Adds a schedule to a job. The settings of its first schedule apply.
+     *
+     * @param dispatcher passes the firing to another thread, and must not block
+     */
+    public Registration add(
+            String job, JobSettings settings, Schedule schedule, Duration initialDelay, Consumer<Firing> dispatcher) {
+        worker.open(stores);
+        Registration registration = worker.locked(now -> {
+            JobWatch watch =
+                    worker.jobs.computeIfAbsent(job, name -> new JobWatch(name, settings, owners.get(), instance));
+            Timetable.Entry entry = watch.timetable.add(schedule, now.nanos() + initialDelay.toNanos(), dispatcher);
+            watch.refresh(now);
+            return () -> worker.change(later -> watch.timetable.remove(entry));
+        });
+        worker.change(now -> {});
+        listeners.forEach(listener -> listener.accept(job));
+        return registration;
+    }
+
+    /** Lets all ticks follow a clock that is so far ahead of the store's, for an application that has set its clock to another date. */
+    public void shiftClock(Duration shift) {
+        worker.change(now -> worker.clock.shiftBy(shift));
+    }
+
+    /** Sets the {@linkplain #currentTick() tick} of the calling thread, or removes it. */
+    public void setCurrentTick(@Nullable JobTick tick) {
+        if (tick == null) {
+            current.remove();
+        } else {
+            current.set(tick);
+        }
+    }
+
+    /** Calls no further job until {@link #resume}. Runs that have begun go on, and count as crashed if they fail. */
+    public void stop() {
+        worker.change(now -> worker.setStopped(true));
+    }
+
+    /** Calls jobs again. */
+    public void resume() {
+        worker.change(now -> worker.setStopped(false));
+    }
+
+    /** Completes when the store has the outcome of all runs that have ended, or has failed to take it. */
+    public CompletableFuture<@Nullable Void> flush() {
+        return CompletableFuture.allOf(worker.locked(
+                now -> worker.jobs.values().stream().map(worker::whenWritten).toArray(CompletableFuture<?>[]::new)));
+    }
+
+    @Override
+    public Optional<JobTick> currentTick() {
+        return Optional.ofNullable(current.get());
+    }
+
+    @Override
+    public List<String> names() {
+        return worker.locked(now -> worker.jobs.keySet().stream()
+                .filter(job -> find(job).isPresent())
+                .toList());
+    }
+
+    private Optional<JobWatch> find(String job) {
+        return Optional.ofNullable(worker.jobs.get(job)).filter(watch -> !watch.timetable.isEmpty());
+    }
+
+    @Override
+    public Optional<JobStatus> status(String job) {
+        return worker.locked(now -> find(job).map(watch -> watch.status(watch.state(), now)));
+    }
+
+    @Override
+    public List<JobStatus> statuses() {
+        List<String> names = names();
+        Map<String, JobStore.Row> rows =
+                names.isEmpty() ? Map.of() : worker.store().read(names).rows();
+        return worker.locked(now -> names.stream()
+                .flatMap(job -> find(job).stream())
+                .map(watch -> watch.status(JobText.state(watch.name, rows.get(watch.name)), now))
+                .toList());
+    }
+
+    @Override
+    public Map<String, List<JobRun>> histories() {
+        List<String> names = names();
+        Map<String, String> stored = names.isEmpty() ? Map.of() : worker.store().histories(names);
+        Map<String, List<JobRun>> histories = new TreeMap<>();
+        names.forEach(job -> histories.put(job, JobText.history(stored.getOrDefault(job, ""))));
+        return histories;
+    }
+
+    @Override
+    public void runNow(String job) {
+        worker.change(now -> find(job)
+                .orElseThrow(() -> new IllegalArgumentException("The instance " + instance + " has no job \""
+                        + LogText.of(job) + "\". Use a name that ScheduledJobs.names() returns."))
+                .request(now));
+    }
+
+    @Override
+    public Optional<String> warning() {
+        return names().isEmpty()
+                ? Optional.empty()
+                : Optional.ofNullable(worker.store().warning());
+    }
+
+    @Override
+    public void onJob(Consumer<String> listener) {
+        listeners.add(listener);
+        names().forEach(listener);
+    }
+}

@@ -1,0 +1,408 @@
+package io.coordination.job;
+
+import io.coordination.job.Ending.NotRun;
+import io.coordination.job.JobRun.Outcome;
+import io.coordination.job.JobStore.Change;
+import io.coordination.job.JobStore.Row;
+import io.coordination.job.Timetable.Due;
+import io.coordination.runtime.SanitizingLogger;
+import io.coordination.time.Alarm;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * One job in one instance: a pure state machine. Time comes in with each step, and writes and calls of the job go out. One step at a time.
+ *
+ * <p>An instance runs a tick only after its compare-and-set has stored a claim, and no claim is made while another one is stored. The owner rewrites
+ * the row three times in each lease. If the row stays the same for a lease, any instance records the run as crashed.
+ */
+final class JobWatch {
+
+    /** A cron tick is not missed because of a shorter outage. */
+    private static final Duration GRACE = Duration.ofSeconds(2);
+
+    private static final long FIRST_PAUSE = Duration.ofMillis(100).toNanos();
+    private static final long LONGEST_OUTAGE_PAUSE = Duration.ofSeconds(1).toNanos();
+    private static final Logger log = SanitizingLogger.named("io.coordination.job");
+
+    /** An action that a step asks for. */
+    sealed interface Effect {}
+
+    /** Write a change, and report the answer with {@link #written} or {@link #unreachable}. */
+    record Write(Change change) implements Effect {}
+
+    /** Call the job, after those with a lower rank. The call goes on with {@link #claim}, {@link #dismiss} or {@link #decline}. */
+    record Dispatch(Consumer<Firing> dispatcher, int rank) implements Effect {}
+
+    private enum Phase {
+        IDLE,
+        DISPATCHED,
+        CLAIMING,
+        RUNNING
+    }
+
+    final String name;
+    final Timetable timetable;
+
+    private final JobSettings settings;
+    private final String owner;
+    private final String instance;
+    private final JobView view;
+    private final long heartbeat;
+
+    private Phase phase = Phase.IDLE;
+
+    /** Stays after the phase RUNNING until the store has its end. */
+    private @Nullable OwnRun own;
+
+    private long claims;
+    private long lookAt;
+
+    /** Whether the row is the latest write of this instance, or was read for the present step. */
+    private boolean isFresh;
+
+    private boolean isStoreAway;
+    private int refusals;
+    private long notBefore;
+    private @Nullable Instant requestedAt;
+
+    JobWatch(String name, JobSettings settings, String owner, String instance) {
+        this.name = name;
+        this.settings = settings;
+        this.owner = owner;
+        this.instance = instance;
+        this.timetable = new Timetable(settings.catchUp());
+        this.view = new JobView(name, settings.lease());
+        this.heartbeat = settings.lease().toNanos() / 3;
+    }
+
+    // ---- steps of the worker
+
+    /** When the next {@link #step} is wanted, on the monotonic clock. */
+    long lookAt() {
+        return phase == Phase.CLAIMING ? Alarm.NEVER : lookAt;
+    }
+
+    /** Asks for a step after a new read. A run goes on with its own write. */
+    void refresh(Now now) {
+        if (phase != Phase.RUNNING) {
+            isFresh = false;
+            lookAt = now.nanos();
+        }
+    }
+
+    boolean needsRead() {
+        return !isFresh;
+    }
+
+    /** Changes with each claim. The answer to a read or write that was sent before a claim is outdated, and must not be reported. */
+    long claims() {
+        return claims;
+    }
+
+    void read(@Nullable Row row, Now now) {
+        view.read(row, now);
+        isFresh = true;
+        isStoreAway = false;
+    }
+
+    void written(Change change, boolean isWritten, Now now) {
+        if (isWritten) {
+            view.read(change.next(), now);
+        }
+        isFresh = isWritten;
+        if (!isWritten || phase != Phase.RUNNING) {
+            lookAt = now.nanos();
+        }
+    }
+
+    @Nullable
+    Effect step(Now now) {
+        JobState state = view.state();
+        OwnRun run = own;
+        if (run != null && !run.hasEnded()) {
+            return sendHeartbeat(run, state, now);
+        }
+        lookAt = Alarm.NEVER;
+        if (run != null && run.isOpenIn(state)) {
+            return write(run.endIn(state, now), run.history(state), now);
+        }
+        own = null;
+        isFresh = false;
+        if (phase == Phase.DISPATCHED || timetable.isEmpty()) {
+            return null;
+        }
+        if (state.running() != null) {
+            return watch(state.running(), state, now);
+        }
+        JobState prepared = timetable.prepared(state, now);
+        return prepared.equals(state) ? dispatchIfDue(state, now) : write(prepared, "", now);
+    }
+
+    /** A run that was taken for crashed claims the job again, unless another one has begun. */
+    private @Nullable Effect sendHeartbeat(OwnRun run, JobState state, Now now) {
+        lookAt = now.nanos() + heartbeat;
+        if (run.sendsHeartbeats(now) && (state.running() == null || run.claim.isSameAs(state.running()))) {
+            return write(state.withRunning(run.claim), "", now);
+        }
+        isFresh = false;
+        return null;
+    }
+
+    private @Nullable Effect watch(Claim running, JobState state, Now now) {
+        JobState lingering = state.withLingeringLock(now.time().plus(settings.lease()));
+        if (running.owner().equals(owner)) {
+            // The store has written a claim, but this instance has not learned that in time
+            return write(lingering.withRunning(null), "", now);
+        }
+        if (view.isSilentForALease()) {
+            log.warn(
+                    "The instance {} has fallen silent while it ran the job {}. The run counts as crashed.",
+                    running.instance(),
+                    name);
+            JobRun crash = running.run(now.time(), Outcome.CRASHED, null);
+            return write(lingering.after(running, crash, settings), JobText.of(crash), now);
+        }
+        lookAt = Math.min(now.nanos() + heartbeat, now.nanosAt(timetable.next(state, now)));
+        return null;
+    }
+
+    private @Nullable Effect dispatchIfDue(JobState state, Now now) {
+        Due due = due(state, now);
+        if (due == null) {
+            refusals = 0;
+            lookAt = now.nanosAt(timetable.next(state, now));
+        } else if (now.nanos() < notBefore) {
+            lookAt = Math.min(notBefore, now.nanos() + heartbeat);
+        } else {
+            phase = Phase.DISPATCHED;
+            lookAt = Alarm.NEVER;
+            return new Dispatch(timetable.dispatcher(due), owner.hashCode());
+        }
+        return null;
+    }
+
+    private @Nullable Due due(JobState state, Now now) {
+        if (state.running() != null || timetable.isEmpty()) {
+            return null;
+        }
+        JobTick retry = isStoreAway ? null : state.retry(settings);
+        if (retry != null) {
+            return new Due(Objects.requireNonNull(state.crashed()).schedule(), retry);
+        }
+        return requestedAt == null
+                ? timetable.due(state, now)
+                : new Due(Claim.NO_SCHEDULE, new JobTick(requestedAt, JobTick.Cause.MANUAL, 1));
+    }
+
+    private Write write(JobState next, String history, Now now) {
+        return new Write(view.change(next, history, now));
+    }
+
+    /** The store has not answered a read or a write. */
+    @Nullable
+    Effect unreachable(Now now) {
+        noteOutage(now);
+        if (phase != Phase.IDLE || !settings.firesWithoutStore() || timetable.isEmpty()) {
+            return null;
+        }
+        JobState known = own != null && own.isOpenIn(view.state()) ? own.endIn(view.state(), now) : view.state();
+        Claim other = known.running();
+        view.assume(
+                other == null
+                        ? known
+                        : known.after(other, other.run(other.startedAt(), Outcome.SKIPPED, null), settings));
+        long retryAt = lookAt;
+        Effect dispatch = dispatchIfDue(view.state(), now);
+        lookAt = Math.min(lookAt, retryAt);
+        return dispatch;
+    }
+
+    private void noteOutage(Now now) {
+        view.unreachable();
+        isFresh = false;
+        isStoreAway = true;
+        lookAt = now.nanos() + Math.min(LONGEST_OUTAGE_PAUSE, heartbeat / 3);
+        if (own != null) {
+            own.metOutage();
+        }
+        if (phase == Phase.RUNNING || settings.firesWithoutStore()) {
+            return;
+        }
+        Due before = timetable.due(view.state(), now);
+        timetable.missUntil(now.time().minus(GRACE));
+        if (before != null && view.state().running() == null && timetable.due(view.state(), now) == null) {
+            log.warn(
+                    "The job {} was skipped at {}: the store does not answer. Set catchUp to make up such ticks.",
+                    name,
+                    before.tick().time());
+        }
+    }
+
+    // ---- steps of a call
+
+    boolean isDue(Now now) {
+        return due(view.state(), now) != null;
+    }
+
+    /** Returns the change that claims the oldest due tick, whose answer goes to one of the two next methods; null if no tick is due. */
+    @Nullable
+    Change claim(Hold hold, Now now) {
+        Due due = due(view.state(), now);
+        if (due == null) {
+            dismiss(now);
+            return null;
+        }
+        phase = Phase.CLAIMING;
+        Claim claim = new Claim(owner, ++claims, due.schedule(), due.tick(), instance, now.time(), hold.maximum());
+        own = new OwnRun(claim, settings, hold, now);
+        return view.change(view.state().withRunning(claim), "", now);
+    }
+
+    /** Whether the last call of the store has failed. A claim then fails without a call, which would block a thread of the application. */
+    boolean isStoreAway() {
+        return isStoreAway;
+    }
+
+    /** Returns the tick to run; null if another instance was first. */
+    @Nullable
+    JobTick claimAnswered(Change change, boolean isWritten, Now now) {
+        if (!isWritten) {
+            own = null;
+            dismiss(now);
+            return null;
+        }
+        view.read(change.next(), now);
+        isFresh = true;
+        lookAt = now.nanos() + heartbeat;
+        return begin();
+    }
+
+    /** Returns the tick to run without a claim; null if the job waits for the store. */
+    @Nullable
+    JobTick claimUnanswered(Now now) {
+        noteOutage(now);
+        if (!settings.firesWithoutStore()) {
+            own = null;
+            phase = Phase.IDLE;
+            return null;
+        }
+        timetable.missUntil(now.time());
+        view.assume(view.state().withRunning(Objects.requireNonNull(own).claim));
+        return begin();
+    }
+
+    private JobTick begin() {
+        JobTick tick = Objects.requireNonNull(own).claim.tick();
+        phase = Phase.RUNNING;
+        if (tick.cause() == JobTick.Cause.MANUAL && tick.attempt() == 1) {
+            requestedAt = null;
+        }
+        return tick;
+    }
+
+    /** The call ends because no tick is due any more. */
+    void dismiss(Now now) {
+        phase = Phase.IDLE;
+        refresh(now);
+    }
+
+    /** The call ends without a claim, although a tick is due. */
+    void decline(Ending reason, Now now) {
+        if (requestedAt != null) {
+            log.warn("The job {} was not started on request: this instance does not run it now.", name);
+            requestedAt = null;
+        }
+        timetable.missUntil(now.time());
+        dismiss(now);
+        if (reason == NotRun.DECLINED) {
+            backOff(now);
+        } else {
+            notBefore = now.nanos() + untilNextTick(now);
+        }
+    }
+
+    void ran(Outcome outcome, @Nullable Throwable failure, Now now) {
+        finish(now).end(outcome, failure, now);
+        refusals = 0;
+    }
+
+    /** The tick is claimed, but the job has not got its lock. In a store that is not shared, another instance may be running the same tick. */
+    void refused(Ending reason, @Nullable String storeWarning, Now now) {
+        OwnRun run = finish(now);
+        if (reason == NotRun.LOCK_BUSY && (storeWarning != null || run.isSkippedByBusyLock(view.state(), now))) {
+            run.end(Outcome.SKIPPED, null, now);
+            return;
+        }
+        if (reason != NotRun.LOCK_BUSY) {
+            run.metOutage();
+            timetable.missUntil(now.time().minus(GRACE));
+        }
+        run.withdraw();
+        backOff(now);
+    }
+
+    private OwnRun finish(Now now) {
+        phase = Phase.IDLE;
+        lookAt = now.nanos();
+        return Objects.requireNonNull(own);
+    }
+
+    private void backOff(Now now) {
+        long pause = Math.min(heartbeat, FIRST_PAUSE << Math.min(refusals++, 16));
+        notBefore = now.nanos() + Math.min(pause, untilNextTick(now));
+    }
+
+    private long untilNextTick(Now now) {
+        Instant next = Now.earlier(timetable.next(view.state(), now), now.time().plus(Schedule.LONGEST));
+        return Duration.between(now.time(), next).toNanos();
+    }
+
+    // ---- operators
+
+    /** Asks for a run outside of the schedules. */
+    void request(Now now) {
+        requestedAt = now.time();
+        notBefore = 0;
+        refresh(now);
+    }
+
+    /** Whether a run of this instance goes on, or its end is not stored yet. */
+    boolean hasOwnRun() {
+        return own != null;
+    }
+
+    boolean isRemoved() {
+        return timetable.isEmpty() && own == null && phase == Phase.IDLE;
+    }
+
+    /** Whether a call waits for a thread. */
+    boolean isDispatched() {
+        return phase == Phase.DISPATCHED;
+    }
+
+    boolean hasUnwrittenEnd() {
+        return own != null && own.hasEnded();
+    }
+
+    JobState state() {
+        return view.state();
+    }
+
+    JobStatus status(JobState state, Now now) {
+        Due due = due(state, now);
+        Instant next = due == null ? timetable.next(state, now) : due.tick().time();
+        return new JobStatus(
+                name,
+                timetable.texts(),
+                state.running() == null ? null : state.running().run(now.time(), Outcome.RUNNING, null),
+                next.equals(Instant.MAX) ? null : next,
+                state.lastSuccess().equals(Instant.EPOCH) ? null : state.lastSuccess(),
+                state.failures(),
+                timetable.isOverdue(state, now));
+    }
+}

@@ -1,0 +1,253 @@
+package io.coordination.job;
+
+import io.coordination.job.JobStore.Change;
+import io.coordination.job.JobStore.Rows;
+import io.coordination.job.JobWatch.Effect;
+import io.coordination.runtime.Outage;
+import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.SerialTask;
+import io.coordination.time.Alarm;
+import io.coordination.time.Scheduler;
+import io.coordination.time.TimeSource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * Runs the {@link JobWatch} of all jobs of an instance. The jobs that are due together share one read and one write. Its monitor guards all watches, and
+ * is never held during a call of the store or of a job.
+ */
+final class JobWorker {
+
+    /** All jobs are read at least so often, which corrects the estimate of the store's clock. */
+    private static final long REFRESH = Duration.ofMinutes(5).toNanos();
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.job");
+
+    /** A job in one round, with its number of claims at the beginning. */
+    private record Look(JobWatch job, long claims) {
+
+        boolean isCurrent() {
+            return job.claims() == claims;
+        }
+    }
+
+    final Map<String, JobWatch> jobs = new TreeMap<>();
+    final StoreClock clock;
+
+    private final TimeSource time;
+    private final SerialTask task;
+    private final Outage outage = new Outage("The scheduling of jobs", "store", log);
+    private final Map<JobWatch, CompletableFuture<@Nullable Void>> unwrittenEnds = new LinkedHashMap<>();
+    private final AtomicReference<@Nullable JobStore> store = new AtomicReference<>();
+    private long refreshAt;
+    private volatile boolean isStopped;
+
+    JobWorker(Executor executor, TimeSource time, Scheduler scheduler) {
+        this.time = time;
+        this.clock = new StoreClock(time.now());
+        this.task = new SerialTask("The scheduling of jobs", this::round, executor, time, scheduler);
+    }
+
+    void open(Supplier<JobStore> stores) {
+        if (store.get() == null) {
+            store.compareAndSet(null, stores.get());
+        }
+    }
+
+    JobStore store() {
+        return Objects.requireNonNull(store.get(), "The store is opened with the first job.");
+    }
+
+    /** Reads or changes the watches, without asking for a round. */
+    <T extends @Nullable Object> T locked(Function<Now, T> action) {
+        synchronized (this) {
+            return action.apply(clock.at(time.nanos()));
+        }
+    }
+
+    /** Changes the watches, and asks for a round. */
+    void change(Consumer<Now> action) {
+        synchronized (this) {
+            action.accept(clock.at(time.nanos()));
+        }
+        if (store.get() != null) {
+            task.request();
+        }
+    }
+
+    /** While it is stopped, only runs that have begun use the store. The caller holds the monitor. */
+    void setStopped(boolean value) {
+        isStopped = value;
+    }
+
+    boolean isStopped() {
+        return isStopped;
+    }
+
+    /** Completes when the store has the end of the job's last run, or has failed to take it. The caller holds the monitor. */
+    CompletableFuture<@Nullable Void> whenWritten(JobWatch job) {
+        return job.hasUnwrittenEnd()
+                ? unwrittenEnds.computeIfAbsent(job, key -> new CompletableFuture<>())
+                : CompletableFuture.completedFuture(null);
+    }
+
+    private void round() {
+        List<Runnable> calls = new ArrayList<>();
+        try {
+            List<Look> due = locked(this::due);
+            List<Look> unread = locked(
+                    now -> due.stream().filter(look -> look.job.needsRead()).toList());
+            if (unread.isEmpty() || read(unread, due, calls)) {
+                Map<Look, Change> changes = locked(now -> step(due, calls, now));
+                runAll(calls);
+                write(changes, calls);
+            }
+        } finally {
+            long pause = locked(now -> conclude(calls, now));
+            runAll(calls);
+            if (pause <= 0) {
+                task.request();
+            } else if (pause < Alarm.NEVER) {
+                task.requestAfter(Duration.ofNanos(pause));
+            }
+        }
+    }
+
+    private static void runAll(List<Runnable> calls) {
+        calls.forEach(Runnable::run);
+        calls.clear();
+    }
+
+    private List<Look> due(Now now) {
+        if (refreshAt <= now.nanos()) {
+            refreshAt = now.nanos() + REFRESH;
+            jobs.values().forEach(job -> job.refresh(now));
+        }
+        return active().filter(job -> job.lookAt() <= now.nanos())
+                .map(job -> new Look(job, job.claims()))
+                .toList();
+    }
+
+    private Stream<JobWatch> active() {
+        return jobs.values().stream().filter(job -> !isStopped || job.hasOwnRun());
+    }
+
+    /** Returns whether the store has answered. */
+    private boolean read(List<Look> unread, List<Look> due, List<Runnable> calls) {
+        long sentAt = time.nanos();
+        Rows answer;
+        try {
+            answer = store().read(unread.stream().map(look -> look.job.name).toList());
+        } catch (RuntimeException failure) {
+            failed(due, failure, calls);
+            return false;
+        }
+        outage.succeeded();
+        synchronized (this) {
+            clock.answered(answer.now(), sentAt, time.nanos());
+            Now now = clock.at(time.nanos());
+            unread.stream()
+                    .filter(Look::isCurrent)
+                    .forEach(look -> look.job.read(answer.rows().get(look.job.name), now));
+        }
+        return true;
+    }
+
+    private Map<Look, Change> step(List<Look> due, List<Runnable> calls, Now now) {
+        Map<Look, Change> changes = new LinkedHashMap<>();
+        for (Look look : due) {
+            Effect effect = look.isCurrent() && !look.job.needsRead() ? look.job.step(now) : null;
+            if (effect instanceof JobWatch.Write write) {
+                changes.put(look, write.change());
+            }
+            dispatch(look.job, effect, calls);
+        }
+        // Each instance takes its jobs in an order of its own, so that few compete for the same one
+        calls.sort(Comparator.comparingInt(call -> ((Call) call).rank));
+        return changes;
+    }
+
+    private void write(Map<Look, Change> changes, List<Runnable> calls) {
+        if (changes.isEmpty()) {
+            return;
+        }
+        Set<String> written;
+        try {
+            written = store().replace(List.copyOf(changes.values()));
+        } catch (RuntimeException failure) {
+            failed(changes.keySet(), failure, calls);
+            return;
+        }
+        synchronized (this) {
+            Now now = clock.at(time.nanos());
+            changes.forEach((look, change) -> {
+                if (look.isCurrent()) {
+                    look.job.written(change, written.contains(change.job()), now);
+                }
+            });
+        }
+    }
+
+    private void failed(Collection<Look> looks, RuntimeException failure, List<Runnable> calls) {
+        outage.failed(failure, time.nanos());
+        synchronized (this) {
+            Now now = clock.at(time.nanos());
+            looks.stream()
+                    .filter(Look::isCurrent)
+                    .forEach(look -> dispatch(look.job, look.job.unreachable(now), calls));
+        }
+    }
+
+    private record Call(int rank, Firing firing, Consumer<Firing> dispatcher) implements Runnable {
+
+        @Override
+        public void run() {
+            try {
+                dispatcher.accept(firing);
+            } catch (RuntimeException rejected) {
+                log.debug("The scheduler has rejected a job", rejected);
+                Object unused = firing.end(Ending.NotRun.DECLINED);
+            }
+        }
+    }
+
+    private void dispatch(JobWatch job, @Nullable Effect effect, List<Runnable> calls) {
+        if (effect instanceof JobWatch.Dispatch && isStopped) {
+            job.dismiss(clock.at(time.nanos()));
+        } else if (effect instanceof JobWatch.Dispatch dispatch) {
+            calls.add(new Call(dispatch.rank(), new Firing(this, job), dispatch.dispatcher()));
+        }
+    }
+
+    /** Returns the time until the next round. */
+    private long conclude(List<Runnable> calls, Now now) {
+        unwrittenEnds
+                .entrySet()
+                .removeIf(
+                        end -> (!end.getKey().hasUnwrittenEnd() || end.getKey().isStoreAway())
+                                && calls.add(() -> end.getValue().complete(null)));
+        jobs.values().removeIf(JobWatch::isRemoved);
+        long next = active().mapToLong(JobWatch::lookAt).min().orElse(Alarm.NEVER);
+        if (!isStopped && !jobs.isEmpty()) {
+            next = Math.min(next, refreshAt);
+        }
+        return next == Alarm.NEVER ? next : next - now.nanos();
+    }
+}

@@ -1,0 +1,83 @@
+package io.coordination.job;
+
+import io.coordination.job.JobStore.Change;
+import io.coordination.job.JobStore.Rows;
+import io.coordination.time.TimeSource;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps jobs in the memory of this process, until it ends. */
+public final class LocalJobStore implements JobStore {
+
+    /** The first part of a warning, for an application with several instances. */
+    public static final String CONSEQUENCES =
+            "Each instance schedules its jobs alone, so a job without a minimumHold may run once on each instance for the same tick."
+                    + " No other instance retries a crashed run, and the history and missed ticks are forgotten at a restart.";
+
+    private final TimeSource time;
+    private final @Nullable String warning;
+    private final Map<String, Row> rows = new HashMap<>();
+    private final Map<String, String> histories = new HashMap<>();
+
+    /** Ticks follow the wall clock of {@code time}. */
+    public LocalJobStore(TimeSource time) {
+        this(time, null);
+    }
+
+    /** For an application whose instances share their locks, but not their jobs. */
+    public LocalJobStore(TimeSource time, @Nullable String warning) {
+        this.time = time;
+        this.warning = warning;
+    }
+
+    @Override
+    public @Nullable String warning() {
+        return warning;
+    }
+
+    @Override
+    public Rows read(List<String> jobs) {
+        return new Rows(Instant.EPOCH.plus(time.micros(), ChronoUnit.MICROS), select(rows, jobs));
+    }
+
+    @Override
+    public Set<String> replace(List<Change> changes) {
+        Set<String> written = new HashSet<>();
+        synchronized (rows) {
+            for (Change change : changes) {
+                Row stored = rows.get(change.job());
+                if ((stored == null ? 0 : stored.version()) == change.expected()) {
+                    String history = change.history() + histories.getOrDefault(change.job(), "");
+                    histories.put(change.job(), history.substring(0, Math.min(history.length(), HISTORY_LENGTH)));
+                    rows.put(change.job(), change.next());
+                    written.add(change.job());
+                }
+            }
+        }
+        return written;
+    }
+
+    @Override
+    public Map<String, String> histories(List<String> jobs) {
+        return select(histories, jobs);
+    }
+
+    private <T> Map<String, T> select(Map<String, T> all, List<String> jobs) {
+        Map<String, T> found = new HashMap<>();
+        synchronized (rows) {
+            for (String job : jobs) {
+                T value = all.get(job);
+                if (value != null) {
+                    found.put(job, value);
+                }
+            }
+        }
+        return found;
+    }
+}

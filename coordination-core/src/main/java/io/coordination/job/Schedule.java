@@ -1,0 +1,72 @@
+package io.coordination.job;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The times at which a job is due. */
+public sealed interface Schedule {
+
+    /** The shortest period or delay. */
+    Duration SHORTEST = Duration.ofMillis(1);
+
+    /** The longest period or delay. */
+    Duration LONGEST = Duration.ofDays(365);
+
+    /** {@return the schedule for people, such as {@code cron 0 0 * * * *}} Instances with the same text share their ticks. */
+    String text();
+
+    /**
+     * Times that are the same for all instances.
+     *
+     * @param next returns the first time after its argument, in whole milliseconds; null if there is none
+     */
+    record Cron(String expression, Function<Instant, @Nullable Instant> next) implements Schedule {
+
+        @Override
+        public String text() {
+            return "cron " + expression;
+        }
+    }
+
+    /** One tick for each period. */
+    record FixedRate(Duration period) implements Schedule {
+
+        public FixedRate {
+            period = checked("period", period);
+        }
+
+        @Override
+        public String text() {
+            return "fixedRate " + period;
+        }
+    }
+
+    /** A tick follows the end of the last run after a delay. */
+    record FixedDelay(Duration delay) implements Schedule {
+
+        public FixedDelay {
+            delay = checked("delay", delay);
+        }
+
+        @Override
+        public String text() {
+            return "fixedDelay " + delay;
+        }
+    }
+
+    /** {@return whether a schedule may have this period or delay} */
+    static boolean accepts(Duration interval) {
+        return interval.compareTo(SHORTEST) >= 0 && interval.compareTo(LONGEST) <= 0;
+    }
+
+    private static Duration checked(String name, Duration interval) {
+        if (!accepts(interval)) {
+            throw new IllegalArgumentException(
+                    "The " + name + " of a job must be from 1 ms to 365 days, but was " + interval + ".");
+        }
+        return interval.truncatedTo(ChronoUnit.MILLIS);
+    }
+}

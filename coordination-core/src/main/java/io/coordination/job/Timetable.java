@@ -1,0 +1,206 @@
+package io.coordination.job;
+
+import io.coordination.job.JobTick.Cause;
+import io.coordination.job.Schedule.Cron;
+import io.coordination.job.Schedule.FixedDelay;
+import io.coordination.job.Schedule.FixedRate;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
+
+/** The schedules that one instance has for a job, and the rules for the ticks that are due. Pure, and not safe for threads. */
+final class Timetable {
+
+    /** The id of a schedule begins with its kind, so that an instance without that schedule can move its cursor. */
+    static final String CRON = "c";
+
+    static final String FIXED_RATE = "r";
+    static final String FIXED_DELAY = "d";
+
+    /** Cursors of other schedules are kept for instances of another version of the application. */
+    private static final int MAXIMUM_OTHER_CURSORS = 16;
+
+    /** A cursor that is further ahead comes from a wrong clock, and would stop the job. */
+    private static final Duration MAXIMUM_LEAD = Duration.ofDays(1);
+
+    private static final Duration OVERDUE_AFTER = Duration.ofMinutes(1);
+
+    /**
+     * One schedule.
+     *
+     * @param id the same on all instances
+     * @param startsAt the end of the initial delay, on the monotonic clock
+     * @param dispatcher calls the job
+     */
+    record Entry(String id, Schedule schedule, long startsAt, Consumer<Firing> dispatcher) {}
+
+    /** A tick that is due, with the id of its schedule. */
+    record Due(String schedule, JobTick tick) {}
+
+    private final int catchUp;
+    private final List<Entry> entries = new ArrayList<>();
+    private final Set<String> storedOnce = new HashSet<>();
+
+    /** Ticks up to this time were missed by this instance. */
+    private Instant missedUntil = Instant.EPOCH;
+
+    Timetable(int catchUp) {
+        this.catchUp = catchUp;
+    }
+
+    Entry add(Schedule schedule, long startsAt, Consumer<Firing> dispatcher) {
+        CRC32 checksum = new CRC32();
+        checksum.update(schedule.text().getBytes(StandardCharsets.UTF_8));
+        String kind = schedule instanceof Cron ? CRON : schedule instanceof FixedRate ? FIXED_RATE : FIXED_DELAY;
+        String id = kind + Long.toHexString(checksum.getValue());
+        // Equal schedules may differ in their initial delays
+        while (find(id).isPresent()) {
+            id += "+";
+        }
+        Entry entry = new Entry(id, schedule, startsAt, dispatcher);
+        entries.add(entry);
+        return entry;
+    }
+
+    void remove(Entry entry) {
+        entries.remove(entry);
+    }
+
+    boolean isEmpty() {
+        return entries.isEmpty();
+    }
+
+    List<String> texts() {
+        return entries.stream().map(entry -> entry.schedule.text()).toList();
+    }
+
+    /** Any schedule can call the job for a tick that has none here. */
+    Consumer<Firing> dispatcher(Due due) {
+        return find(due.schedule).orElse(entries.get(0)).dispatcher;
+    }
+
+    private Optional<Entry> find(String id) {
+        return entries.stream().filter(entry -> entry.id.equals(id)).findAny();
+    }
+
+    void missUntil(Instant time) {
+        missedUntil = Now.later(missedUntil, time);
+    }
+
+    /** The state with a cursor for each cron schedule, so that a first tick can be missed too, and without useless cursors. */
+    JobState prepared(JobState state, Now now) {
+        Instant limit = now.time().plus(MAXIMUM_LEAD);
+        missedUntil = Now.earlier(missedUntil, now.time());
+        Map<String, Instant> cursors = new HashMap<>(state.cursors());
+        cursors.values().removeIf(limit::isBefore);
+        cursors.entrySet().stream()
+                .filter(cursor -> find(cursor.getKey()).isEmpty())
+                .sorted(Map.Entry.<String, Instant>comparingByValue().reversed())
+                .skip(MAXIMUM_OTHER_CURSORS)
+                .map(Map.Entry::getKey)
+                .toList()
+                .forEach(cursors::remove);
+        for (Entry entry : entries) {
+            if (cursors.containsKey(entry.id)) {
+                storedOnce.add(entry.id);
+            } else if (entry.schedule instanceof Cron) {
+                // If the store has lost the cursor, earlier ticks may have run
+                cursors.put(entry.id, storedOnce.contains(entry.id) ? now.time() : now.timeAt(entry.startsAt));
+            }
+        }
+        return state.withCursors(cursors, state.lastCronTick().isAfter(limit) ? Instant.EPOCH : state.lastCronTick());
+    }
+
+    /** The oldest tick that this instance may run now; null if there is none. */
+    @Nullable
+    Due due(JobState state, Now now) {
+        return entries.stream()
+                .filter(entry -> entry.startsAt <= now.nanos())
+                .flatMap(entry -> Stream.ofNullable(due(entry, state, now)).map(tick -> new Due(entry.id, tick)))
+                .min(Comparator.comparing(due -> due.tick.time()))
+                .orElse(null);
+    }
+
+    private @Nullable JobTick due(Entry entry, JobState state, Now now) {
+        Instant since = now.timeAt(entry.startsAt);
+        Ticks ticks = ticks(entry, state, now);
+        if (entry.schedule instanceof FixedDelay) {
+            Instant first = Now.later(ticks.first(), since);
+            return first.isAfter(now.time()) ? null : new JobTick(first, Cause.SCHEDULE, 1);
+        }
+        if (entry.schedule instanceof FixedRate rate
+                && catchUp == 0
+                && ticks.first().isBefore(since)) {
+            // As in Spring, the periods begin with the start of the instance
+            ticks = Ticks.every(rate.period(), since);
+        }
+        List<Instant> latest = ticks.latest(catchUp + 1, now.time());
+        if (latest.isEmpty()) {
+            return null;
+        }
+        Instant last = latest.get(latest.size() - 1);
+        boolean isMissed = last.isBefore(since) || !last.isAfter(missedUntil);
+        if (catchUp == 0) {
+            // A period that has had no run is not over yet
+            return isMissed && entry.schedule instanceof Cron ? null : new JobTick(last, Cause.SCHEDULE, 1);
+        }
+        Instant oldest = latest.get(isMissed && latest.size() > catchUp ? 1 : 0);
+        return new JobTick(oldest, isMissed || oldest.isBefore(last) ? Cause.CATCH_UP : Cause.SCHEDULE, 1);
+    }
+
+    /** The earliest later time at which a further tick can be due; {@link Instant#MAX} if there is none. */
+    Instant next(JobState state, Now now) {
+        Instant next = Instant.MAX;
+        for (Entry entry : entries) {
+            Ticks ticks = ticks(entry, state, now);
+            Instant own = ticks.firstAfter(now.time());
+            if (entry.startsAt > now.nanos()) {
+                own = Now.later(ticks.first(), now.timeAt(entry.startsAt).plusMillis(1));
+            } else if (entry.schedule instanceof FixedDelay delay
+                    && !ticks.first().isAfter(now.time())) {
+                own = now.time().plus(delay.delay());
+            }
+            next = Now.earlier(next, own);
+        }
+        return next;
+    }
+
+    boolean isOverdue(JobState state, Now now) {
+        Claim running = state.running();
+        Instant excusedUntil =
+                running == null ? state.heldUntil() : running.startedAt().plus(running.maximumHold());
+        Instant limit = now.time().minus(OVERDUE_AFTER);
+        return excusedUntil.isBefore(limit)
+                && entries.stream()
+                        .anyMatch(entry -> ticks(entry, state, now)
+                                .firstAfter(
+                                        running == null
+                                                ? Instant.EPOCH
+                                                : running.tick().time())
+                                .isBefore(limit));
+    }
+
+    /** All ticks that the store has not passed, also the missed ones. */
+    private static Ticks ticks(Entry entry, JobState state, Now now) {
+        Instant since = now.timeAt(entry.startsAt);
+        Instant cursor = state.cursors().get(entry.id);
+        if (entry.schedule instanceof Cron cron) {
+            return Ticks.of(cron, Now.later(cursor == null ? since : cursor, state.lastCronTick()));
+        }
+        Duration interval =
+                entry.schedule instanceof FixedRate rate ? rate.period() : ((FixedDelay) entry.schedule).delay();
+        return Ticks.every(interval, cursor == null ? since : cursor.plus(interval));
+    }
+}

@@ -1,0 +1,185 @@
+package io.coordination.jdbc;
+
+import io.coordination.job.JobStore;
+import io.coordination.job.JobStore.Change;
+import io.coordination.job.JobStore.Rows;
+import io.coordination.runtime.Workers;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.RowCallbackHandler;
+
+/**
+ * Keeps each job in one row of PostgreSQL, MariaDB, MySQL or H2, outside of the caller's transaction. Changes that arrive during a call share the next
+ * one. A call throws {@link UnusableTableException} if the table is missing.
+ */
+public final class JdbcJobStore implements JobStore {
+
+    /** The table is missing, or the user may not use it. The message has the remedy. */
+    public static final class UnusableTableException extends IllegalStateException {
+
+        private static final long serialVersionUID = 1L;
+
+        UnusableTableException(RuntimeException explained) {
+            super(explained.getMessage(), explained.getCause());
+        }
+    }
+
+    private static final int MAXIMUM_BATCH = 256;
+    private static final int LONGEST_NAME = 512;
+
+    private final OwnConnections database;
+    private final JobTable table;
+    private final Batches<List<Change>, Set<String>> batches =
+            new Batches<>(Workers.onDemand("coordination-jobs-jdbc"), MAXIMUM_BATCH, this::write);
+
+    private volatile @Nullable TableFormat format;
+
+    /** A call fails if the database has not answered after {@code timeout}. */
+    public JdbcJobStore(DataSource dataSource, JobTable table, Duration timeout) {
+        this.database = new OwnConnections(dataSource, timeout);
+        this.table = table;
+    }
+
+    @Override
+    public Rows read(List<String> jobs) {
+        return run(jdbc -> {
+            Map<String, String> byId = byId(jdbc, jobs);
+            Dialect dialect = format(jdbc).dialect();
+            // The first part has the time also if no job is stored
+            Sql sql = new Sql("select job.id, job.version, job.state, clock.micros from (select " + dialect.now()
+                            + " as micros) clock left join " + table.name() + " job on ")
+                    .add(dialect.in("job.id", List.copyOf(byId.keySet())));
+            Map<String, Row> rows = new HashMap<>();
+            List<Long> times = jdbc.query(
+                    sql.text(),
+                    (row, number) -> {
+                        String job = byId.get(row.getString(1));
+                        if (job != null) {
+                            rows.put(job, new Row(row.getLong(2), row.getString(3)));
+                        }
+                        return row.getLong(4);
+                    },
+                    sql.values());
+            return new Rows(Instant.EPOCH.plus(times.get(0), ChronoUnit.MICROS), rows);
+        });
+    }
+
+    @Override
+    public Map<String, String> histories(List<String> jobs) {
+        return run(jdbc -> {
+            Map<String, String> byId = byId(jdbc, jobs);
+            Sql sql = new Sql("select id, history from " + table.name() + " where history <> '' and ")
+                    .add(format(jdbc).dialect().in("id", List.copyOf(byId.keySet())));
+            Map<String, String> histories = new HashMap<>();
+            RowCallbackHandler collect =
+                    row -> histories.put(Objects.requireNonNull(byId.get(row.getString(1))), row.getString(2));
+            jdbc.query(sql.text(), collect, sql.values());
+            return histories;
+        });
+    }
+
+    @Override
+    public Set<String> replace(List<Change> changes) {
+        return batches.send(changes);
+    }
+
+    /** All instances write their rows in one order, so their transactions do not deadlock. */
+    private Function<List<Change>, Set<String>> write(List<List<Change>> requests) {
+        List<Change> all = requests.stream()
+                .flatMap(List::stream)
+                .sorted(Comparator.comparing(Change::job))
+                .toList();
+        Set<Change> written = new HashSet<>();
+        for (int from = 0; from < all.size(); from += MAXIMUM_BATCH) {
+            List<Change> part = all.subList(from, Math.min(all.size(), from + MAXIMUM_BATCH));
+            Map<Change, AtomicInteger> counts = run(jdbc -> write(jdbc, part));
+            part.stream()
+                    .filter(change -> Objects.requireNonNull(counts.get(change)).get() == 1)
+                    .forEach(written::add);
+        }
+        return request ->
+                request.stream().filter(written::contains).map(Change::job).collect(Collectors.toSet());
+    }
+
+    private Map<Change, AtomicInteger> write(JdbcTemplate jdbc, List<Change> changes) {
+        TableFormat known = format(jdbc);
+        return Statements.separately(jdbc, Dialect.Commit.DURABLE, statements -> {
+            Map<Change, AtomicInteger> counts = new HashMap<>();
+            for (Change change : changes) {
+                try {
+                    counts.put(
+                            change,
+                            statements.count(change.expected() == 0 ? insert(known, change) : update(known, change)));
+                } catch (DuplicateKeyException anotherWasFirst) {
+                    counts.put(change, new AtomicInteger());
+                }
+            }
+            return counts;
+        });
+    }
+
+    private Sql insert(TableFormat known, Change change) {
+        String name = change.job().substring(0, Math.min(change.job().length(), LONGEST_NAME));
+        return new Sql(
+                "insert into " + table.name() + " (id, job_name, version, state, history" + known.lastColumn()
+                        + ") values (?, ?, ?, ?, ?" + known.lastValue() + ")"
+                        + known.dialect().unlessPresent(),
+                known.id(List.of(change.job())),
+                known.fit(name),
+                change.next().version(),
+                change.next().state(),
+                change.history());
+    }
+
+    private Sql update(TableFormat known, Change change) {
+        Sql sql = new Sql(
+                "update " + table.name() + " set version = ?, state = ?",
+                change.next().version(),
+                change.next().state());
+        if (!change.history().isEmpty()) {
+            sql.add(", history = left(concat(?, history), " + HISTORY_LENGTH + ")", change.history());
+        }
+        return sql.add(" where id = ? and version = ?", known.id(List.of(change.job())), change.expected());
+    }
+
+    private Map<String, String> byId(JdbcTemplate jdbc, List<String> jobs) {
+        TableFormat known = format(jdbc);
+        return jobs.stream().collect(Collectors.toMap(job -> known.id(List.of(job)), job -> job));
+    }
+
+    private TableFormat format(JdbcTemplate jdbc) {
+        TableFormat known = format;
+        if (known == null) {
+            jdbc.execute("select id from " + table.name() + " where id = ''");
+            known = TableFormat.of(jdbc, table.name(), table.application());
+            format = known;
+        }
+        return known;
+    }
+
+    private <T> T run(Function<JdbcTemplate, T> statements) {
+        try {
+            return database.run(statements);
+        } catch (DataAccessException failure) {
+            throw SqlErrors.isTableUnusable(failure)
+                    ? new UnusableTableException(SqlErrors.explained(failure, "", table.name(), JobTable.SCRIPT))
+                    : failure;
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package io.coordination.redis;
+
+import io.coordination.job.JobStore;
+import io.coordination.job.JobStore.Change;
+import io.coordination.job.JobStore.Rows;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+
+/** Keeps all jobs of an application in one hash of Redis, which does not expire. Each call is one script. */
+public final class RedisJobStore implements JobStore {
+
+    private static final Script READ = Script.read("read-jobs");
+    private static final Script REPLACE = Script.read("replace-jobs");
+    private static final Pattern ROW = Pattern.compile("(\\d{1,18})\n(.*)", Pattern.DOTALL);
+
+    private final RedisDriver redis;
+    private final List<String> key;
+
+    /** Instances with the same prefix share their jobs. */
+    public RedisJobStore(RedisConnectionFactory connections, String prefix) {
+        this.redis = DedicatedRedisConnections.of(connections).calls();
+        this.key = List.of(prefix + ":jobs");
+    }
+
+    @Override
+    public Rows read(List<String> jobs) {
+        List<String> answer = fields("row:", jobs);
+        Map<String, Row> rows = new HashMap<>();
+        for (int i = 0; i < jobs.size(); i++) {
+            Matcher row = ROW.matcher(answer.get(i + 2));
+            if (row.matches()) {
+                rows.put(jobs.get(i), new Row(Long.parseLong(row.group(1)), row.group(2)));
+            }
+        }
+        return new Rows(
+                Instant.ofEpochSecond(Long.parseLong(answer.get(0)), Long.parseLong(answer.get(1)) * 1_000), rows);
+    }
+
+    @Override
+    public Set<String> replace(List<Change> changes) {
+        List<String> arguments = new ArrayList<>(List.of(Integer.toString(HISTORY_LENGTH)));
+        for (Change change : changes) {
+            String row = change.next().version() + "\n" + change.next().state();
+            arguments.addAll(List.of(change.job(), Long.toString(change.expected()), row, change.history()));
+        }
+        List<?> answer = redis.call(REPLACE, key, arguments.toArray(String[]::new));
+        return IntStream.range(0, changes.size())
+                .filter(i -> String.valueOf(answer.get(i)).equals("1"))
+                .mapToObj(i -> changes.get(i).job())
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Map<String, String> histories(List<String> jobs) {
+        List<String> answer = fields("history:", jobs);
+        return IntStream.range(0, jobs.size())
+                .filter(i -> !answer.get(i + 2).isEmpty())
+                .boxed()
+                .collect(Collectors.toMap(jobs::get, i -> answer.get(i + 2)));
+    }
+
+    private List<String> fields(String kind, List<String> jobs) {
+        return redis.call(READ, key, jobs.stream().map(job -> kind + job).toArray(String[]::new)).stream()
+                .map(String::valueOf)
+                .toList();
+    }
+}

@@ -1,0 +1,82 @@
+package io.coordination.spring.adapter;
+
+import io.coordination.job.JobSettings;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Resource;
+import io.coordination.spring.job.JobFinder;
+import io.coordination.spring.job.ScheduledCalls;
+import io.coordination.spring.job.ScheduledMethod;
+import java.lang.reflect.AnnotatedElement;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.spring.annotation.LockProviderToUse;
+import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.util.StringUtils;
+
+/** Makes jobs of the scheduled methods that have ShedLock's annotation and get their lock from a {@link CoordinationLockProvider}. */
+public final class ShedLockJobs implements JobFinder {
+
+    private final ConfigurableListableBeanFactory beans;
+    private final Supplier<DistributedLockManager> locks;
+    private final ScheduledCalls calls;
+
+    /** The beans and the manager are looked up with the first method. */
+    public ShedLockJobs(
+            ConfigurableListableBeanFactory beans, Supplier<DistributedLockManager> locks, ScheduledCalls calls) {
+        this.beans = beans;
+        this.locks = locks;
+        this.calls = calls;
+    }
+
+    @Override
+    public @Nullable Job find(ScheduledMethod method) {
+        SchedulerLock annotation = AnnotatedElementUtils.findMergedAnnotation(method.method(), SchedulerLock.class);
+        // ShedLock evaluates an expression for each call, and locks only the creation of a publisher
+        if (annotation == null
+                || annotation.name().contains("#{")
+                || isReactive(method.method().getReturnType())) {
+            return null;
+        }
+        String name = beans.resolveEmbeddedValue(annotation.name());
+        if (!StringUtils.hasText(name) || !(providerOf(method) instanceof CoordinationLockProvider provider)) {
+            return null;
+        }
+        provider.claimTicksOf(calls);
+        return new Job(
+                name,
+                JobSettings.of(locks.get().optionsFor(Resource.named(name)).lease()),
+                true);
+    }
+
+    @Override
+    public boolean expectsJobs() {
+        return beans.getBeansOfType(LockProvider.class).values().stream()
+                .anyMatch(CoordinationLockProvider.class::isInstance);
+    }
+
+    private static boolean isReactive(Class<?> type) {
+        return ReactiveAdapterRegistry.getSharedInstance().getAdapter(type) != null;
+    }
+
+    private @Nullable LockProvider providerOf(ScheduledMethod method) {
+        Map<String, LockProvider> providers = beans.getBeansOfType(LockProvider.class);
+        if (providers.size() == 1) {
+            return providers.values().iterator().next();
+        }
+        return Stream.<AnnotatedElement>of(
+                        method.method(),
+                        method.targetClass(),
+                        method.targetClass().getPackage())
+                .flatMap(element -> Stream.ofNullable(AnnotationUtils.findAnnotation(element, LockProviderToUse.class)))
+                .findFirst()
+                .map(chosen -> providers.get(chosen.value()))
+                .orElse(null);
+    }
+}

@@ -1,0 +1,55 @@
+package io.coordination.spring.adapter;
+
+import io.coordination.job.Hold;
+import io.coordination.lock.LockNotAcquiredException.Reason;
+import io.coordination.lock.LockOptions;
+import io.coordination.spring.job.ScheduledCall;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.SimpleLock;
+
+/** A lock of ShedLock that was taken for a tick. Unlocking it ends the run. */
+record ShedLockTick(ScheduledCall call, SimpleLock lock) implements SimpleLock {
+
+    /** Claims the tick, and then takes the lock. */
+    static Optional<SimpleLock> lock(ScheduledCall call, LockConfiguration times, Supplier<Optional<SimpleLock>> take) {
+        Duration maximum = times.getLockAtMostFor().compareTo(LockOptions.LONGEST) > 0
+                ? LockOptions.LONGEST
+                : times.getLockAtMostFor();
+        Optional<SimpleLock> lock = Optional.empty();
+        Reason reason = Reason.STORE_UNAVAILABLE;
+        try {
+            if (call.begin(new Hold(times.getLockAtLeastFor(), maximum, true)) != null) {
+                lock = take.get();
+                reason = Reason.BUSY;
+            }
+            return lock.map(taken -> new ShedLockTick(call, taken));
+        } finally {
+            if (lock.isEmpty()) {
+                call.refused(reason);
+                end(call);
+            }
+        }
+    }
+
+    @Override
+    public void unlock() {
+        try {
+            lock.unlock();
+        } finally {
+            end(call);
+        }
+    }
+
+    @Override
+    public Optional<SimpleLock> extend(Duration lockAtMostFor, Duration lockAtLeastFor) {
+        return lock.extend(lockAtMostFor, lockAtLeastFor).map(taken -> new ShedLockTick(call, taken));
+    }
+
+    private static void end(ScheduledCall call) {
+        call.leave();
+        call.finish(null);
+    }
+}

@@ -1,0 +1,149 @@
+package io.coordination.spring.autoconfigure;
+
+import io.coordination.jdbc.JdbcJobStore;
+import io.coordination.jdbc.JobTable;
+import io.coordination.job.JobRegistry;
+import io.coordination.job.JobStore;
+import io.coordination.job.LocalJobStore;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.redis.RedisJobStore;
+import io.coordination.runtime.SecureNonces;
+import io.coordination.runtime.SystemScheduler;
+import io.coordination.runtime.SystemTimeSource;
+import io.coordination.runtime.Workers;
+import io.coordination.spring.actuate.CoordinationNode;
+import io.coordination.spring.adapter.ShedLockJobs;
+import io.coordination.spring.job.FallbackJobStore;
+import io.coordination.spring.job.JobFinder;
+import io.coordination.spring.job.JobTasks;
+import io.coordination.spring.job.ScheduledCalls;
+import io.coordination.time.TimeSource;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.Ordered;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Scheduled jobs. An application that has none gets no table, call or thread from it. Its configurer of tasks must follow all others. */
+@AutoConfiguration(after = {CoordinationAutoConfiguration.class, AnnotatedMethodsAutoConfiguration.class})
+@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
+@Import(CommonConfiguration.class)
+public final class JobsAutoConfiguration {
+
+    /** Jobs follow the real time, as Spring's scheduler does, also if a test gives the locks a clock of its own. */
+    static final TimeSource TIME = new SystemTimeSource();
+
+    @Bean
+    JobRegistry coordinationJobs(
+            ObjectProvider<JobStore> stores, ObjectProvider<CoordinationNode> node, OwnProcess own) {
+        return new JobRegistry(
+                () -> stores.getIfAvailable(() -> inMemory(node.getObject())),
+                own.nodeId(),
+                new SecureNonces()::hex,
+                Workers.onDemand("coordination-jobs"),
+                TIME,
+                new SystemScheduler(TIME));
+    }
+
+    private static JobStore inMemory(CoordinationNode node) {
+        if (node.store().equals("local")) {
+            return new LocalJobStore(TIME);
+        }
+        String warning = LocalJobStore.CONSEQUENCES + " The store " + node.store()
+                + " keeps no jobs. Add a JobStore bean, or give each job a minimumHold.";
+        LoggerFactory.getLogger("io.coordination.job").warn(warning);
+        return new LocalJobStore(TIME, warning);
+    }
+
+    @Bean
+    @ConditionalOnBean(ScheduledCalls.class)
+    JobTasks coordinationJobTasks(
+            ObjectProvider<JobFinder> finders, JobRegistry jobs, ScheduledCalls calls, ConfigurableBeanFactory beans) {
+        return new JobTasks(
+                SingletonSupplier.of(() -> finders.orderedStream().toList())::obtain,
+                jobs,
+                calls,
+                new EmbeddedValueResolver(beans));
+    }
+
+    @Bean
+    CoordinationLifecycle coordinationJobsLifecycle(JobRegistry jobs, ApplicationContext context) {
+        Supplier<CompletionStage<?>> stop = () -> {
+            jobs.stop();
+            return CompletableFuture.completedFuture(true);
+        };
+        return new CoordinationLifecycle(Phases.JOBS, context)
+                .onEveryStart(jobs::resume)
+                .onPause(stop)
+                .onClose(stop);
+    }
+
+    @Bean
+    CoordinationLifecycle coordinationJobOutcomesLifecycle(JobRegistry jobs, ApplicationContext context) {
+        return new CoordinationLifecycle(Phases.JOURNAL, context)
+                .onClose(() -> jobs.flush().thenApply(done -> true).completeOnTimeout(false, 1, TimeUnit.SECONDS));
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnBean(name = "coordinationLockConnections")
+    @ConditionalOnClass(JdbcTemplate.class)
+    static class Database {
+
+        @Bean
+        @Lazy
+        @ConditionalOnMissingBean
+        JobStore coordinationJobStore(DataSources databases, LockConnections connections) {
+            TableInitializer table = databases.createJobs();
+            JdbcJobStore store = new JdbcJobStore(
+                    connections.statements(),
+                    new JobTable(databases.jdbc.jobTable(), databases.application),
+                    DataSources.PATIENCE);
+            return new FallbackJobStore(store, table::isWaiting, TIME);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnBean(name = "coordinationRedisLeaseStore")
+    @ConditionalOnClass(RedisConnectionFactory.class)
+    static class Redis {
+
+        @Bean
+        @Lazy
+        @ConditionalOnMissingBean
+        JobStore coordinationJobStore(RedisConnections redis) {
+            return new RedisJobStore(redis.dedicated(), redis.prefix);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "net.javacrumbs.shedlock.spring.annotation.LockProviderToUse")
+    @ConditionalOnBean(ScheduledCalls.class)
+    static class ShedLock {
+
+        @Bean
+        JobFinder coordinationShedLockJobs(
+                ConfigurableListableBeanFactory beans,
+                ObjectProvider<DistributedLockManager> locks,
+                ScheduledCalls calls) {
+            return new ShedLockJobs(beans, locks::getObject, calls);
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.coordination.spring.job;
+
+import io.coordination.job.Schedule;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.time.zone.ZoneOffsetTransition;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.scheduling.support.CronExpression;
+import org.springframework.util.StringUtils;
+
+/**
+ * The times of a cron expression. An expression that runs in every hour follows the elapsed time. Any other one names times of the day, and has each
+ * of them once a day: a time that a change of the clocks repeats counts at its first occurrence, and one that it skips counts at the change.
+ */
+public final class CronTimes {
+
+    private CronTimes() {}
+
+    /** Creates the schedule. Its text has the zone only if the annotation names one. */
+    public static Schedule.Cron of(String expression, @Nullable ZoneId namedZone, ZoneId defaultZone) {
+        CronExpression cron = CronExpression.parse(expression);
+        ZoneId zone = namedZone == null ? defaultZone : namedZone;
+        String[] fields = StringUtils.tokenizeToStringArray(expression, " ");
+        String text = String.join(" ", fields) + (namedZone == null ? "" : " in " + namedZone.getId());
+        return new Schedule.Cron(
+                text,
+                runsEveryHour(fields) ? after -> elapsed(cron, zone, after) : after -> timeOfDay(cron, zone, after));
+    }
+
+    private static boolean runsEveryHour(String[] fields) {
+        if (fields.length == 1) {
+            return fields[0].equalsIgnoreCase("@hourly");
+        }
+        CronExpression hours = CronExpression.parse("0 0 " + fields[2] + " * * *");
+        LocalDateTime midnight = LocalDate.EPOCH.atStartOfDay();
+        return IntStream.range(0, 24)
+                .allMatch(hour -> midnight.plusHours(hour + 1L).equals(hours.next(midnight.plusHours(hour))));
+    }
+
+    /** Each search stays within one offset, so a change of the clocks neither adds nor drops a time. */
+    private static @Nullable Instant elapsed(CronExpression cron, ZoneId zone, Instant after) {
+        Instant from = after.truncatedTo(ChronoUnit.SECONDS);
+        while (true) {
+            Instant first = from.plusSeconds(1);
+            OffsetDateTime next = cron.next(from.atOffset(zone.getRules().getOffset(first)));
+            ZoneOffsetTransition change = zone.getRules().nextTransition(first);
+            if (next == null || change == null || next.toInstant().isBefore(change.getInstant())) {
+                return next == null ? null : next.toInstant();
+            }
+            from = change.getInstant().minusSeconds(1);
+        }
+    }
+
+    private static @Nullable Instant timeOfDay(CronExpression cron, ZoneId zone, Instant after) {
+        LocalDateTime local = LocalDateTime.ofInstant(after, zone);
+        ZoneOffsetTransition repeated = zone.getRules().getTransition(local);
+        if (repeated != null && !after.isBefore(repeated.getInstant())) {
+            local = repeated.getDateTimeBefore().minusSeconds(1);
+        }
+        LocalDateTime next = cron.next(local);
+        if (next == null) {
+            return null;
+        }
+        ZoneOffsetTransition change = zone.getRules().getTransition(next);
+        return change != null && change.isGap()
+                ? change.getInstant()
+                : next.atZone(zone).toInstant();
+    }
+}

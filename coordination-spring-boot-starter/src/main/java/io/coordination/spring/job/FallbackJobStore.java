@@ -1,0 +1,87 @@
+package io.coordination.spring.job;
+
+import io.coordination.jdbc.JdbcJobStore;
+import io.coordination.jdbc.JdbcJobStore.UnusableTableException;
+import io.coordination.job.JobStore;
+import io.coordination.job.JobStore.Change;
+import io.coordination.job.JobStore.Rows;
+import io.coordination.job.LocalJobStore;
+import io.coordination.time.TimeSource;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps jobs in the memory of this instance while the database has no table for them, so that an application without that migration keeps working. */
+public final class FallbackJobStore implements JobStore {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.job");
+
+    /** Each failed statement is an error in the log of the database. */
+    private static final long CHECK_EVERY = Duration.ofMinutes(1).toNanos();
+
+    private final JdbcJobStore database;
+    private final BooleanSupplier isBeingCreated;
+    private final TimeSource time;
+    private final JobStore memory;
+    private volatile @Nullable String warning;
+    private volatile long checkAt;
+
+    /** While {@code isBeingCreated} is true, a missing table counts as an outage. */
+    public FallbackJobStore(JdbcJobStore database, BooleanSupplier isBeingCreated, TimeSource time) {
+        this.database = database;
+        this.isBeingCreated = isBeingCreated;
+        this.time = time;
+        this.memory = new LocalJobStore(time);
+    }
+
+    @Override
+    public Rows read(List<String> jobs) {
+        if (warning != null && time.nanos() < checkAt) {
+            return memory.read(jobs);
+        }
+        checkAt = time.nanos() + CHECK_EVERY;
+        try {
+            Rows rows = database.read(jobs);
+            if (warning != null) {
+                warning = null;
+                log.info("The table of scheduled jobs is there now. Each tick runs on one instance.");
+            }
+            return rows;
+        } catch (UnusableTableException missing) {
+            if (isBeingCreated.getAsBoolean()) {
+                throw missing;
+            }
+            fallBack(missing);
+            return memory.read(jobs);
+        }
+    }
+
+    private void fallBack(UnusableTableException missing) {
+        boolean isNew = warning == null;
+        String text = LocalJobStore.CONSEQUENCES + " " + missing.getMessage();
+        warning = text;
+        if (isNew) {
+            log.warn(text);
+        }
+    }
+
+    @Override
+    public Set<String> replace(List<Change> changes) {
+        return (warning == null ? database : memory).replace(changes);
+    }
+
+    @Override
+    public Map<String, String> histories(List<String> jobs) {
+        return (warning == null ? database : memory).histories(jobs);
+    }
+
+    @Override
+    public @Nullable String warning() {
+        return warning;
+    }
+}

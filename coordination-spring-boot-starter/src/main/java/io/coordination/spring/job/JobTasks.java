@@ -1,0 +1,170 @@
+package io.coordination.spring.job;
+
+import io.coordination.job.JobRegistry;
+import io.coordination.job.JobSettings;
+import io.coordination.job.JobStatus;
+import io.coordination.job.Schedule;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.SchedulingAwareRunnable;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.Trigger;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.Schedules;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.scheduling.support.CronTrigger;
+import org.springframework.util.StringUtils;
+import org.springframework.util.StringValueResolver;
+
+/** Registers the tasks of {@code @Scheduled} that are jobs, and runs their firings on the scheduler of the application. */
+public final class JobTasks implements SchedulingConfigurer {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.job");
+
+    /** A scheduler whose clock is further from that of the machine was set to another date on purpose. */
+    private static final Duration LARGEST_SKEW = Duration.ofHours(1);
+
+    private final Supplier<List<JobFinder>> finders;
+    private final JobRegistry registry;
+    private final ScheduledCalls calls;
+    private final StringValueResolver placeholders;
+    private final JobNames names = new JobNames();
+
+    private record Found(ScheduledMethod method, JobFinder.Job job) {}
+
+    /** The finders are asked for when Spring begins to schedule. */
+    public JobTasks(
+            Supplier<List<JobFinder>> finders,
+            JobRegistry registry,
+            ScheduledCalls calls,
+            StringValueResolver placeholders) {
+        this.finders = finders;
+        this.registry = registry;
+        this.calls = calls;
+        this.placeholders = placeholders;
+    }
+
+    @Override
+    public void configureTasks(ScheduledTaskRegistrar registrar) {
+        if (finders.get().stream().noneMatch(JobFinder::expectsJobs)) {
+            return;
+        }
+        Stream.of(registrar.getCronTaskList(), registrar.getFixedRateTaskList(), registrar.getFixedDelayTaskList())
+                .flatMap(List::stream)
+                .flatMap(task -> Stream.ofNullable(find(task.getRunnable())))
+                .forEach(found -> names.announce(found.job.lock(), found.method));
+        registrar.setTaskScheduler(new JobTaskScheduler(Objects.requireNonNull(registrar.getScheduler()), this));
+    }
+
+    private @Nullable Found find(Runnable task) {
+        ScheduledMethod method = SpringTasks.methodOf(task);
+        return method == null
+                ? null
+                : finders.get().stream()
+                        .flatMap(finder -> Stream.ofNullable(finder.find(method)))
+                        .map(job -> new Found(method, job))
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    /** Returns null if the task is no job. */
+    @Nullable
+    ScheduledFuture<?> addCron(Runnable task, Trigger trigger, TaskScheduler scheduler) {
+        Found found = find(task);
+        if (found == null || !(trigger instanceof CronTrigger cron)) {
+            return null;
+        }
+        Clock clock = clockOf(task, scheduler);
+        Duration shift = Duration.between(Instant.now(), clock.instant());
+        if (shift.abs().compareTo(LARGEST_SKEW) > 0) {
+            registry.shiftClock(shift);
+        }
+        Schedule schedule = CronTimes.of(cron.getExpression(), zoneOf(cron, found.method), clock.getZone());
+        return add(found, task, schedule, Duration.ZERO, scheduler);
+    }
+
+    /** Returns null if the task is no job. */
+    @Nullable
+    ScheduledFuture<?> addInterval(Runnable task, Schedule schedule, Duration initialDelay, TaskScheduler scheduler) {
+        Found found = find(task);
+        return found == null ? null : add(found, task, schedule, initialDelay, scheduler);
+    }
+
+    /** Only a trigger learns the clock of the scheduler that Spring chooses for a task. This one never fires. */
+    private static Clock clockOf(Runnable task, TaskScheduler scheduler) {
+        AtomicReference<Clock> clock = new AtomicReference<>(scheduler.getClock());
+        Object unused = scheduler.schedule(new Dispatched(task, () -> {}), context -> {
+            clock.set(context.getClock());
+            return null;
+        });
+        return Objects.requireNonNull(clock.get());
+    }
+
+    /** A trigger does not tell its zone, but is equal to one with the same zone. Returns null for the default zone. */
+    private @Nullable ZoneId zoneOf(CronTrigger trigger, ScheduledMethod method) {
+        return AnnotatedElementUtils.getMergedRepeatableAnnotations(method.method(), Scheduled.class, Schedules.class)
+                .stream()
+                .flatMap(scheduled -> Stream.ofNullable(placeholders.resolveStringValue(scheduled.zone())))
+                .filter(StringUtils::hasText)
+                .map(zone -> StringUtils.parseTimeZoneString(zone).toZoneId())
+                .filter(zone -> new CronTrigger(trigger.getExpression(), zone).equals(trigger))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private ScheduledFuture<?> add(
+            Found found, Runnable task, Schedule schedule, Duration initialDelay, TaskScheduler scheduler) {
+        String lock = found.job.lock();
+        String name = names.take(lock, found.method);
+        // Jobs that share a lock take turns
+        JobSettings settings = found.job.settings().withWaitsForLock(!name.equals(lock) && !found.job.hasMinimumHold());
+        JobRegistry.Registration registration = registry.add(name, settings, schedule, initialDelay, firing -> {
+            Runnable run = () -> {
+                if (!firing.endIfTaken()) {
+                    calls.run(new ScheduledCall(found.method, lock, firing, registry), task);
+                }
+            };
+            // A time in the past means "now" by any clock
+            Object unused = scheduler.schedule(new Dispatched(task, run), Instant.EPOCH);
+        });
+        log.debug("{} is the job {}, with the schedule {}", found.method, name, schedule.text());
+        JobFuture future = new JobFuture(() -> registry.status(name).map(JobStatus::nextRun));
+        Object unused = future.whenComplete((never, cancelled) -> {
+            registration.cancel();
+            names.release(lock, found.method);
+        });
+        return future;
+    }
+
+    /** Runs on the scheduler that the annotation of a task names. */
+    private record Dispatched(Runnable task, Runnable action) implements SchedulingAwareRunnable {
+
+        @Override
+        public void run() {
+            action.run();
+        }
+
+        @Override
+        public @Nullable String getQualifier() {
+            return task instanceof SchedulingAwareRunnable aware ? aware.getQualifier() : null;
+        }
+
+        @Override
+        public String toString() {
+            return task.toString();
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package io.coordination.spring.job;
+
+import java.lang.reflect.Method;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.util.ClassUtils;
+
+/**
+ * A method with {@code @Scheduled}.
+ *
+ * @param target the bean behind all proxies
+ * @param method of the class of the target
+ */
+public record ScheduledMethod(Object target, Method method) {
+
+    static ScheduledMethod of(Object bean, Method method) {
+        Object target = bean;
+        for (Object inner = bean; inner != null; inner = AopProxyUtils.getSingletonTarget(inner)) {
+            target = inner;
+        }
+        return new ScheduledMethod(target, AopUtils.getMostSpecificMethod(method, AopUtils.getTargetClass(target)));
+    }
+
+    /** {@return the class of the target} */
+    public Class<?> targetClass() {
+        return ClassUtils.getUserClass(AopUtils.getTargetClass(target));
+    }
+
+    /** Whether the call goes on in another thread before it takes its lock. */
+    boolean isAsync() {
+        return AnnotatedElementUtils.hasAnnotation(method, Async.class)
+                || AnnotatedElementUtils.hasAnnotation(targetClass(), Async.class);
+    }
+
+    /** Beans are compared by identity. */
+    @Override
+    @SuppressWarnings("ReferenceEquality")
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ScheduledMethod that && target == that.target && method.equals(that.method);
+    }
+
+    @Override
+    public int hashCode() {
+        return System.identityHashCode(target) * 31 + method.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return targetClass().getSimpleName() + "." + method.getName();
+    }
+}

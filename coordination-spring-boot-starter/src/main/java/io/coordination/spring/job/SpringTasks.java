@@ -1,0 +1,46 @@
+package io.coordination.spring.job;
+
+import java.lang.reflect.Field;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.scheduling.support.ScheduledMethodRunnable;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** Finds the method behind a task of Spring's scheduling. Spring wraps it in classes that have no accessors, so this reads their fields. */
+public final class SpringTasks {
+
+    /** The wrapper of every task, and the task of a reactive method. */
+    public static final List<String> WRAPPERS = List.of(
+            "org.springframework.scheduling.config.Task$OutcomeTrackingRunnable",
+            "org.springframework.scheduling.annotation.ScheduledAnnotationReactiveSupport$SubscribingRunnable");
+
+    private static final boolean HAS_REACTOR =
+            ClassUtils.isPresent("reactor.core.publisher.Mono", SpringTasks.class.getClassLoader());
+
+    private SpringTasks() {}
+
+    /** Returns null if the task does not come from {@code @Scheduled}. */
+    static @Nullable ScheduledMethod methodOf(Runnable task) {
+        if (task instanceof ScheduledMethodRunnable runnable) {
+            return ScheduledMethod.of(runnable.getTarget(), runnable.getMethod());
+        }
+        if (!WRAPPERS.contains(task.getClass().getName())) {
+            return null;
+        }
+        if (field(task, "runnable") instanceof Runnable inner) {
+            return methodOf(inner);
+        }
+        Object publisher = field(task, "publisher");
+        return publisher == null || !HAS_REACTOR ? null : JobPublishers.methodOf(publisher);
+    }
+
+    private static @Nullable Object field(Object owner, String name) {
+        Field field = ReflectionUtils.findField(owner.getClass(), name);
+        if (field == null) {
+            return null;
+        }
+        ReflectionUtils.makeAccessible(field);
+        return ReflectionUtils.getField(field, owner);
+    }
+}

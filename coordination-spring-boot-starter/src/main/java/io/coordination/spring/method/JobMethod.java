@@ -1,0 +1,177 @@
+package io.coordination.spring.method;
+
+import io.coordination.annotation.OnStoreFailure;
+import io.coordination.annotation.SchedulerLock;
+import io.coordination.annotation.WithLock;
+import io.coordination.job.Hold;
+import io.coordination.job.JobNotStartedException;
+import io.coordination.job.JobSettings;
+import io.coordination.job.JobTick;
+import io.coordination.lock.LockOptions;
+import io.coordination.spring.job.JobFinder;
+import io.coordination.spring.job.ScheduledCall;
+import io.coordination.spring.job.ScheduledCalls;
+import io.coordination.spring.job.ScheduledMethod;
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Array;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.Schedules;
+
+/**
+ * A method with {@code @Scheduled} and {@code @SchedulerLock}. A call of the scheduler claims its tick before it takes the lock. A direct call only takes
+ * the lock.
+ *
+ * @param lock the one of {@code @SchedulerLock}, among those of {@code locked}
+ */
+record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, ScheduledCalls calls) {
+
+    /** Returns null if the method is no job. The result must not be used if {@code attributes} has problems afterwards. */
+    static @Nullable JobMethod read(
+            LockedMethod locked, List<WithLock> annotations, AnnotationAttributes attributes, ScheduledCalls calls) {
+        Method method = attributes.method();
+        MergedAnnotation<WithLock> merged = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).stream(
+                        WithLock.class)
+                .filter(each ->
+                        each.getMetaTypes().contains(SchedulerLock.class) && annotations.contains(each.synthesize()))
+                .findFirst()
+                .orElse(null);
+        if (merged == null) {
+            return null;
+        }
+        SchedulerLock annotation =
+                Objects.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(method, SchedulerLock.class));
+        DeclaredLock lock = locked.declared().get(annotations.indexOf(merged.synthesize()));
+        JobSettings plain = JobSettings.of(lock.options().lease())
+                .withFiresWithoutStore(locked.onStoreFailure() != OnStoreFailure.SKIP);
+        JobSettings settings = attributes.create(
+                "",
+                () -> plain.withRetriesAfterCrash(annotation.retriesAfterCrash())
+                        .withCatchUp(annotation.catchUp()));
+        if (AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class)
+                .isEmpty()) {
+            if (annotation.retriesAfterCrash() > 0 || annotation.catchUp() > 0) {
+                attributes
+                        .problems()
+                        .add(
+                                "retriesAfterCrash and catchUp need a schedule. Add @Scheduled to the method, or remove them.");
+            }
+            return null;
+        }
+        // With several permits, runs are meant to overlap
+        return settings == null || lock.options().permits() > 1 ? null : new JobMethod(locked, lock, settings, calls);
+    }
+
+    /** Evaluates the key once, for the name of the job. */
+    JobFinder.Job describe(ScheduledMethod method) {
+        String name = lock.name();
+        if (lock.key() != null) {
+            name += " " + lock.key().keys(new Unstarted(method));
+        }
+        return new JobFinder.Job(name, settings, !lock.options().minimumHold().isZero());
+    }
+
+    private record Unstarted(ScheduledMethod scheduled) implements MethodInvocation {
+
+        @Override
+        public Method getMethod() {
+            return scheduled.method();
+        }
+
+        @Override
+        public Object[] getArguments() {
+            return new Object[0];
+        }
+
+        @Override
+        public Object getThis() {
+            return scheduled.target();
+        }
+
+        @Override
+        public AccessibleObject getStaticPart() {
+            return scheduled.method();
+        }
+
+        @Override
+        public Object proceed() {
+            throw new UnsupportedOperationException("An expression must not call the job.");
+        }
+    }
+
+    /** Returns the scheduler's call, and attaches it to the invocation; null for a direct call. */
+    @Nullable
+    ScheduledCall enter(MethodInvocation invocation) {
+        ScheduledCall call = calls.enter(Objects.requireNonNull(invocation.getThis()), invocation.getMethod());
+        ((ProxyMethodInvocation) invocation).setUserAttribute(ScheduledCall.ATTRIBUTE, call);
+        return call;
+    }
+
+    /** Returns null if the call must be skipped. */
+    @Nullable
+    JobTick begin(ScheduledCall call) {
+        LockOptions options = lock.options();
+        Duration maximum = options.renew() ? options.maximumHold() : options.lease();
+        boolean isChosen = !maximum.equals(LockOptions.defaults().maximumHold());
+        JobTick tick = call.begin(new Hold(
+                options.minimumHold(),
+                maximum.compareTo(options.minimumHold()) < 0 ? options.minimumHold() : maximum,
+                isChosen));
+        if (tick != null && !call.isClaimed() && locked.onStoreFailure() == OnStoreFailure.FAIL) {
+            throw new JobNotStartedException(MethodNames.inWords(locked.method()), tick);
+        }
+        return tick;
+    }
+
+    /** Runs {@code inner} if the call is a direct one, or gets its tick. */
+    MethodCall claiming(MethodCall inner) {
+        return invocation -> {
+            ScheduledCall call = ScheduledCall.of(invocation);
+            return call == null || begin(call) != null ? inner.run(invocation) : skipped();
+        };
+    }
+
+    /** Only the scheduler and outer advice get this result, so it may be null for any type of object. */
+    private @Nullable Object skipped() {
+        Class<?> type = locked.method().getReturnType();
+        return type.isPrimitive() && type != void.class
+                ? Array.get(Array.newInstance(type, 1), 0)
+                : locked.result().skipped();
+    }
+
+    /** Reports the end of {@code inner}, which contains {@link #claiming}. */
+    MethodCall reporting(MethodCall inner) {
+        return invocation -> {
+            ScheduledCall call = enter(invocation);
+            if (call == null) {
+                return inner.run(invocation);
+            }
+            Object result;
+            try {
+                result = inner.run(invocation);
+            } catch (Throwable failure) {
+                call.leave();
+                call.finish(failure);
+                throw failure;
+            }
+            call.leave();
+            if (result instanceof CompletionStage<?> stage) {
+                Object unused = stage.whenComplete((value, failure) -> call.finish(failure));
+            } else {
+                call.finish(null);
+            }
+            return result;
+        };
+    }
+}

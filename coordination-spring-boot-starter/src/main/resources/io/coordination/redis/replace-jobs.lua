@@ -1,0 +1,13 @@
+-- KEYS: the hash of all jobs. ARGV: the length of a history, then for each job its name, the expected version, the new row, and new lines of its history.
+-- A row is its version, a line break and the state. Answers 1 for each job that was written, and 0 for the others.
+local answer = {}
+for i = 2, #ARGV, 4 do
+  local row, history = 'row:' .. ARGV[i], 'history:' .. ARGV[i]
+  local version = string.match(redis.call('HGET', KEYS[1], row) or '', '^(%d+)\n') or '0'
+  if version == ARGV[i + 1] then
+    local lines = ARGV[i + 3] .. (redis.call('HGET', KEYS[1], history) or '')
+    redis.call('HSET', KEYS[1], row, ARGV[i + 2], history, string.sub(lines, 1, tonumber(ARGV[1])))
+  end
+  answer[#answer + 1] = version == ARGV[i + 1] and 1 or 0
+end
+return answer
