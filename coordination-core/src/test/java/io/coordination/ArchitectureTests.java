@@ -143,6 +143,19 @@ class ArchitectureTests {
             io.coordination.election.LeadershipListener
             io.coordination.election.NotLeaderException
             io.coordination.election.Phase
+            io.coordination.job.Ending
+            io.coordination.job.Firing
+            io.coordination.job.Hold
+            io.coordination.job.JobNotStartedException
+            io.coordination.job.JobRegistry
+            io.coordination.job.JobRun
+            io.coordination.job.JobSettings
+            io.coordination.job.JobStatus
+            io.coordination.job.JobStore
+            io.coordination.job.JobTick
+            io.coordination.job.LocalJobStore
+            io.coordination.job.Schedule
+            io.coordination.job.ScheduledJobs
             io.coordination.journal.Change
             io.coordination.journal.DurableOperation
             io.coordination.journal.DurableOperationBuilder

@@ -52,11 +52,13 @@ class ArchitectureTests {
             io.coordination.jdbc.JdbcDurableStore
             io.coordination.jdbc.JdbcFencingGuard
             io.coordination.jdbc.JdbcInbox
+            io.coordination.jdbc.JdbcJobStore
             io.coordination.jdbc.JdbcJournal
             io.coordination.jdbc.JdbcLeaseStore
             io.coordination.jdbc.JdbcOutbox
             io.coordination.jdbc.JdbcRegistry
             io.coordination.jdbc.JdbcStateStore
+            io.coordination.jdbc.JobTable
             io.coordination.jdbc.JournalTable
             io.coordination.jdbc.LockTable
             io.coordination.jdbc.MailboxTable
@@ -67,6 +69,7 @@ class ArchitectureTests {
             io.coordination.jdbc.StateTable
             io.coordination.jdbc.TableMailbox
             io.coordination.redis.DedicatedRedisConnections
+            io.coordination.redis.RedisJobStore
             io.coordination.redis.RedisLeaseStore
             io.coordination.redis.RedisMailbox
             io.coordination.redis.RedisRegistry
@@ -102,6 +105,7 @@ class ArchitectureTests {
             io.coordination.spring.actuate.StuckOperationsEndpoint
             io.coordination.spring.adapter.CoordinationLockProvider
             io.coordination.spring.adapter.CoordinationLockRegistry
+            io.coordination.spring.adapter.ShedLockJobs
             io.coordination.spring.adapter.SideBySide
             io.coordination.spring.autoconfigure.AnnotatedMethodsAutoConfiguration
             io.coordination.spring.autoconfigure.CoordinationAutoConfiguration
@@ -128,6 +132,7 @@ class ArchitectureTests {
             io.coordination.spring.autoconfigure.JdbcInboxAutoConfiguration
             io.coordination.spring.autoconfigure.JdbcLocksAutoConfiguration
             io.coordination.spring.autoconfigure.JdbcOutboxAutoConfiguration
+            io.coordination.spring.autoconfigure.JobsAutoConfiguration
             io.coordination.spring.autoconfigure.LockReleaseEndpointAutoConfiguration
             io.coordination.spring.autoconfigure.MessageProperties
             io.coordination.spring.autoconfigure.OperationProperties
@@ -143,6 +148,16 @@ class ArchitectureTests {
             io.coordination.spring.event.RollbackFailed
             io.coordination.spring.event.StateChanged
             io.coordination.spring.fresh.FreshDataAutoConfiguration
+            io.coordination.spring.job.CronTimes
+            io.coordination.spring.job.FallbackJobStore
+            io.coordination.spring.job.JobAdvicePostProcessor
+            io.coordination.spring.job.JobFinder
+            io.coordination.spring.job.JobTaskScheduler
+            io.coordination.spring.job.JobTasks
+            io.coordination.spring.job.ScheduledCall
+            io.coordination.spring.job.ScheduledCalls
+            io.coordination.spring.job.ScheduledMethod
+            io.coordination.spring.job.SpringTasks
             io.coordination.spring.message.JsonPayloadCodec
             io.coordination.spring.message.JsonValueCodec
             io.coordination.spring.message.PlainPayloadCodec

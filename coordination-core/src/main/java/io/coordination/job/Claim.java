@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The right of one process to run one tick.
  *
- * @param owner stands for one {@link JobWatch}, and is never used again
+ * @param owner stands for one job in one process, and is never used again
  * @param number tells the claims of an owner apart
- * @param schedule the {@linkplain Timetable.Entry#id() id} of the schedule; {@link #NO_SCHEDULE} for a manual run
+ * @param schedule the id of the schedule; {@link #NO_SCHEDULE} for a manual run
  * @param maximumHold how long the run is expected to last at most
  */
 record Claim(
@@ -21,6 +21,11 @@ record Claim(
         Instant startedAt,
         Duration maximumHold) {
 
+    /** The id of a schedule begins with its kind, so that an instance without that schedule can move its cursor. */
+    static final String CRON = "c";
+
+    static final String FIXED_RATE = "r";
+    static final String FIXED_DELAY = "d";
     static final String NO_SCHEDULE = "-";
 
     boolean isSameAs(@Nullable Claim other) {

@@ -2,11 +2,14 @@ package io.coordination.job;
 
 import org.jspecify.annotations.Nullable;
 
-/** How a {@link Firing} ends. */
+/** How a call of a job by its schedule ends. */
 public sealed interface Ending {
 
     /** The job has run, and has thrown this exception, or none. */
     record Ran(@Nullable Throwable failure) implements Ending {}
+
+    /** The job has failed because it has lost its lease, as after a long pause of the process. That counts as a crash. */
+    record Aborted(Throwable failure) implements Ending {}
 
     /** The job has not run. */
     enum NotRun implements Ending {
@@ -16,7 +19,7 @@ public sealed interface Ending {
         LOCK_UNAVAILABLE,
         /** This instance does not run the job now, for example because it is not the leader. It is asked again while the tick is due. */
         DECLINED,
-        /** The call has not reached {@link Firing#begin}, and may have done anything. This instance waits for the next tick. */
+        /** The call has not asked for its tick, and may have done anything. This instance waits for the next tick. */
         NOT_REACHED
     }
 }

@@ -89,6 +89,8 @@ public final class Firing {
                 job.decline(ending, now);
             } else if (ending instanceof Ending.Ran ran) {
                 job.ran(outcome(ran), ran.failure(), now);
+            } else if (ending instanceof Ending.Aborted aborted) {
+                job.ran(Outcome.CRASHED, aborted.failure(), now);
             } else {
                 job.refused(ending, warning, now);
             }

@@ -1,6 +1,7 @@
 package io.coordination.job;
 
 import io.coordination.runtime.LogText;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /** Keeps the schedules of this instance, and calls each job when one of its ticks is due. Safe for any thread. */
 public final class JobRegistry implements ScheduledJobs {
@@ -25,6 +27,8 @@ public final class JobRegistry implements ScheduledJobs {
         /** Removes the schedule. A run that has begun goes on. */
         void cancel();
     }
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.job");
 
     private final JobWorker worker;
     private final Supplier<JobStore> stores;
@@ -65,13 +69,25 @@ public final class JobRegistry implements ScheduledJobs {
         Registration registration = worker.locked(now -> {
             JobWatch watch =
                     worker.jobs.computeIfAbsent(job, name -> new JobWatch(name, settings, owners.get(), instance));
-            Timetable.Entry entry = watch.timetable.add(schedule, now.nanos() + initialDelay.toNanos(), dispatcher);
+            Timetable.Entry entry =
+                    watch.timetable.add(schedule, now.nanos() + initialDelay.toNanos(), () -> fire(watch, dispatcher));
             watch.refresh(now);
             return () -> worker.change(later -> watch.timetable.remove(entry));
         });
         worker.change(now -> {});
         listeners.forEach(listener -> listener.accept(job));
         return registration;
+    }
+
+    private void fire(JobWatch job, Consumer<Firing> dispatcher) {
+        Firing firing = new Firing(worker, job);
+        try {
+            dispatcher.accept(firing);
+        } catch (RuntimeException rejected) {
+            log.warn(
+                    "The scheduler has rejected the job {}, which is offered again: {}", job.name, rejected.toString());
+            Object unused = firing.end(Ending.NotRun.DECLINED);
+        }
     }
 
     /** Lets all ticks follow a clock that is so far ahead of the store's, for an application that has set its clock to another date. */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param instance the node id of the instance that has started it
  * @param startedAt by the clock of the store
  * @param duration so far, if it is running; until the crash was noticed, if it has crashed
- * @param failure the class of the exception if it has failed, or else null
+ * @param failure the class of the exception that has ended it; null if there was none
  */
 public record JobRun(
         JobTick tick,
@@ -26,7 +26,7 @@ public record JobRun(
         SUCCEEDED,
         /** The job has thrown an exception. */
         FAILED,
-        /** The instance has fallen silent during the run, or the run has failed while the instance was shutting down. */
+        /** The instance has fallen silent during the run, or the run has failed because of a lost lease or during a shutdown. */
         CRASHED,
         /** The lock of the job was busy. Of several such ticks in a row, the history has the first. */
         SKIPPED

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param crashed the last run, if it has crashed
  * @param wasSkipped whether the last tick has found the lock busy
  * @param heldUntil the end of the minimum hold of the last run
- * @param lockLingersUntil until then, a busy lock may be left over from a crash or an outage
+ * @param lockLingersUntil until then, a busy lock may be left over from the last run
  */
 record JobState(
         Map<String, Instant> cursors,
@@ -90,12 +90,12 @@ record JobState(
         }
         Instant tick = claim.tick().time();
         Duration duration = run.outcome() == Outcome.CRASHED ? Duration.ZERO : run.duration();
-        boolean isCron = claim.schedule().startsWith(Timetable.CRON);
+        boolean isCron = claim.schedule().startsWith(Claim.CRON);
         Instant cursor = tick;
         if (isCron && settings.catchUp() == 0) {
             // Skips the ticks that a punctual run of this length would have overlapped
             cursor = tick.plus(duration);
-        } else if (claim.schedule().startsWith(Timetable.FIXED_DELAY)) {
+        } else if (claim.schedule().startsWith(Claim.FIXED_DELAY)) {
             cursor = run.startedAt().plus(duration);
         }
         Map<String, Instant> moved = new HashMap<>(cursors);

@@ -10,7 +10,6 @@ import io.coordination.time.Alarm;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -25,7 +24,6 @@ final class JobWatch {
     /** A cron tick is not missed because of a shorter outage. */
     private static final Duration GRACE = Duration.ofSeconds(2);
 
-    private static final long FIRST_PAUSE = Duration.ofMillis(100).toNanos();
     private static final long LONGEST_OUTAGE_PAUSE = Duration.ofSeconds(1).toNanos();
     private static final Logger log = SanitizingLogger.named("io.coordination.job");
 
@@ -35,8 +33,8 @@ final class JobWatch {
     /** Write a change, and report the answer with {@link #written} or {@link #unreachable}. */
     record Write(Change change) implements Effect {}
 
-    /** Call the job, after those with a lower rank. The call goes on with {@link #claim}, {@link #dismiss} or {@link #decline}. */
-    record Dispatch(Consumer<Firing> dispatcher, int rank) implements Effect {}
+    /** Call the job. The call goes on with {@link #claim}, {@link #dismiss} or {@link #decline}. */
+    record Dispatch(Runnable dispatcher) implements Effect {}
 
     private enum Phase {
         IDLE,
@@ -46,13 +44,14 @@ final class JobWatch {
     }
 
     final String name;
+    final String owner;
     final Timetable timetable;
 
     private final JobSettings settings;
-    private final String owner;
     private final String instance;
     private final JobView view;
     private final long heartbeat;
+    private final Backoff backoff;
 
     private Phase phase = Phase.IDLE;
 
@@ -66,9 +65,7 @@ final class JobWatch {
     private boolean isFresh;
 
     private boolean isStoreAway;
-    private int refusals;
-    private long notBefore;
-    private @Nullable Instant requestedAt;
+    private @Nullable Long requestedAt;
 
     JobWatch(String name, JobSettings settings, String owner, String instance) {
         this.name = name;
@@ -78,6 +75,7 @@ final class JobWatch {
         this.timetable = new Timetable(settings.catchUp());
         this.view = new JobView(name, settings.lease());
         this.heartbeat = settings.lease().toNanos() / 3;
+        this.backoff = new Backoff(heartbeat);
     }
 
     // ---- steps of the worker
@@ -146,7 +144,8 @@ final class JobWatch {
     /** A run that was taken for crashed claims the job again, unless another one has begun. */
     private @Nullable Effect sendHeartbeat(OwnRun run, JobState state, Now now) {
         lookAt = now.nanos() + heartbeat;
-        if (run.sendsHeartbeats(now) && (state.running() == null || run.claim.isSameAs(state.running()))) {
+        if (run.sendsHeartbeats(now)
+                && run.claim.isSameAs(state.running() == null ? state.crashed() : state.running())) {
             return write(state.withRunning(run.claim), "", now);
         }
         isFresh = false;
@@ -174,14 +173,14 @@ final class JobWatch {
     private @Nullable Effect dispatchIfDue(JobState state, Now now) {
         Due due = due(state, now);
         if (due == null) {
-            refusals = 0;
+            backoff.reset();
             lookAt = now.nanosAt(timetable.next(state, now));
-        } else if (now.nanos() < notBefore) {
-            lookAt = Math.min(notBefore, now.nanos() + heartbeat);
+        } else if (now.nanos() < backoff.endsAt()) {
+            lookAt = Math.min(backoff.endsAt(), now.nanos() + heartbeat);
         } else {
             phase = Phase.DISPATCHED;
             lookAt = Alarm.NEVER;
-            return new Dispatch(timetable.dispatcher(due), owner.hashCode());
+            return new Dispatch(timetable.dispatcher(due));
         }
         return null;
     }
@@ -196,7 +195,7 @@ final class JobWatch {
         }
         return requestedAt == null
                 ? timetable.due(state, now)
-                : new Due(Claim.NO_SCHEDULE, new JobTick(requestedAt, JobTick.Cause.MANUAL, 1));
+                : new Due(Claim.NO_SCHEDULE, new JobTick(now.timeAt(requestedAt), JobTick.Cause.MANUAL, 1));
     }
 
     private Write write(JobState next, String history, Now now) {
@@ -227,9 +226,6 @@ final class JobWatch {
         isFresh = false;
         isStoreAway = true;
         lookAt = now.nanos() + Math.min(LONGEST_OUTAGE_PAUSE, heartbeat / 3);
-        if (own != null) {
-            own.metOutage();
-        }
         if (phase == Phase.RUNNING || settings.firesWithoutStore()) {
             return;
         }
@@ -320,15 +316,15 @@ final class JobWatch {
         timetable.missUntil(now.time());
         dismiss(now);
         if (reason == NotRun.DECLINED) {
-            backOff(now);
+            backoff.pause(timetable.next(view.state(), now), now);
         } else {
-            notBefore = now.nanos() + untilNextTick(now);
+            backoff.pauseUntil(timetable.next(view.state(), now), now);
         }
     }
 
     void ran(Outcome outcome, @Nullable Throwable failure, Now now) {
         finish(now).end(outcome, failure, now);
-        refusals = 0;
+        backoff.reset();
     }
 
     /** The tick is claimed, but the job has not got its lock. In a store that is not shared, another instance may be running the same tick. */
@@ -339,11 +335,10 @@ final class JobWatch {
             return;
         }
         if (reason != NotRun.LOCK_BUSY) {
-            run.metOutage();
             timetable.missUntil(now.time().minus(GRACE));
         }
-        run.withdraw();
-        backOff(now);
+        run.withdraw(reason);
+        backoff.pause(timetable.next(view.state(), now), now);
     }
 
     private OwnRun finish(Now now) {
@@ -352,22 +347,12 @@ final class JobWatch {
         return Objects.requireNonNull(own);
     }
 
-    private void backOff(Now now) {
-        long pause = Math.min(heartbeat, FIRST_PAUSE << Math.min(refusals++, 16));
-        notBefore = now.nanos() + Math.min(pause, untilNextTick(now));
-    }
-
-    private long untilNextTick(Now now) {
-        Instant next = Now.earlier(timetable.next(view.state(), now), now.time().plus(Schedule.LONGEST));
-        return Duration.between(now.time(), next).toNanos();
-    }
-
     // ---- operators
 
     /** Asks for a run outside of the schedules. */
     void request(Now now) {
-        requestedAt = now.time();
-        notBefore = 0;
+        requestedAt = now.nanos();
+        backoff.reset();
         refresh(now);
     }
 

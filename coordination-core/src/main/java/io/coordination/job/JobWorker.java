@@ -140,7 +140,9 @@ final class JobWorker {
             refreshAt = now.nanos() + REFRESH;
             jobs.values().forEach(job -> job.refresh(now));
         }
+        // Each instance takes its jobs in a random order of its own, so that few compete for the same one
         return active().filter(job -> job.lookAt() <= now.nanos())
+                .sorted(Comparator.comparing(job -> job.owner))
                 .map(job -> new Look(job, job.claims()))
                 .toList();
     }
@@ -179,8 +181,6 @@ final class JobWorker {
             }
             dispatch(look.job, effect, calls);
         }
-        // Each instance takes its jobs in an order of its own, so that few compete for the same one
-        calls.sort(Comparator.comparingInt(call -> ((Call) call).rank));
         return changes;
     }
 
@@ -215,24 +215,11 @@ final class JobWorker {
         }
     }
 
-    private record Call(int rank, Firing firing, Consumer<Firing> dispatcher) implements Runnable {
-
-        @Override
-        public void run() {
-            try {
-                dispatcher.accept(firing);
-            } catch (RuntimeException rejected) {
-                log.debug("The scheduler has rejected a job", rejected);
-                Object unused = firing.end(Ending.NotRun.DECLINED);
-            }
-        }
-    }
-
     private void dispatch(JobWatch job, @Nullable Effect effect, List<Runnable> calls) {
         if (effect instanceof JobWatch.Dispatch && isStopped) {
             job.dismiss(clock.at(time.nanos()));
         } else if (effect instanceof JobWatch.Dispatch dispatch) {
-            calls.add(new Call(dispatch.rank(), new Firing(this, job), dispatch.dispatcher()));
+            calls.add(dispatch.dispatcher());
         }
     }
 

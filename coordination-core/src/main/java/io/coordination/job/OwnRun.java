@@ -12,7 +12,7 @@ final class OwnRun {
     private final JobSettings settings;
     private final Hold hold;
     private final long beganAt;
-    private boolean hasMetOutage;
+    private boolean mayHaveLocked;
     private boolean hasEnded;
 
     /** Null while it runs, and if the tick stays due. */
@@ -30,20 +30,17 @@ final class OwnRun {
         return !hold.endsRun() || now.nanos() - beganAt < hold.maximum().toNanos();
     }
 
-    /** The release of the lock may not reach the store either. */
-    void metOutage() {
-        hasMetOutage = true;
-    }
-
     void end(Outcome outcome, @Nullable Throwable failure, Now now) {
         Instant end = claim.startedAt().plusMillis((now.nanos() - beganAt) / 1_000_000);
         result = claim.run(
                 end, outcome, failure == null ? null : failure.getClass().getName());
+        mayHaveLocked = outcome != Outcome.SKIPPED;
         hasEnded = true;
     }
 
     /** Gives the tick back without a run. */
-    void withdraw() {
+    void withdraw(Ending reason) {
+        mayHaveLocked = reason != Ending.NotRun.LOCK_BUSY;
         hasEnded = true;
     }
 
@@ -59,7 +56,7 @@ final class OwnRun {
         }
         boolean mayBeLeftOver = settings.catchUp() > 0 && now.time().isBefore(state.lockLingersUntil());
         return tick.cause() == JobTick.Cause.MANUAL
-                || (claim.schedule().startsWith(Timetable.CRON) && !settings.waitsForLock() && !mayBeLeftOver);
+                || (claim.schedule().startsWith(Claim.CRON) && !settings.waitsForLock() && !mayBeLeftOver);
     }
 
     /** Whether the store still lacks the end. */
@@ -71,10 +68,11 @@ final class OwnRun {
 
     JobState endIn(JobState state, Now now) {
         JobState next = result == null ? state.withRunning(null) : state.after(claim, result, settings);
-        if (result != null && result.outcome() != Outcome.SKIPPED) {
+        if (result != null && mayHaveLocked) {
             next = next.withHeldUntil(claim.startedAt().plus(hold.minimum()));
         }
-        return hasMetOutage ? next.withLingeringLock(now.time().plus(settings.lease())) : next;
+        // The release of the lock may not have reached the store
+        return mayHaveLocked ? next.withLingeringLock(now.time().plus(settings.lease())) : next;
     }
 
     /** The line that {@link #endIn} adds to the history; empty if there is none. */

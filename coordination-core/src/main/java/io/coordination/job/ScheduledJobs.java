@@ -33,7 +33,7 @@ public interface ScheduledJobs {
 
     /**
      * Asks for one run on this instance, outside of the schedules, and returns at once. The run begins when no other one is going on and the scheduler
-     * has a free thread. Requests before that share it.
+     * has a free thread. Requests before that share it. A {@code @LeaderOnly} job runs only if this instance is the leader.
      *
      * @throws IllegalArgumentException if this instance has no job of this name
      */

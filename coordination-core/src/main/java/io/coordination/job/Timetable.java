@@ -15,19 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /** The schedules that one instance has for a job, and the rules for the ticks that are due. Pure, and not safe for threads. */
 final class Timetable {
-
-    /** The id of a schedule begins with its kind, so that an instance without that schedule can move its cursor. */
-    static final String CRON = "c";
-
-    static final String FIXED_RATE = "r";
-    static final String FIXED_DELAY = "d";
 
     /** Cursors of other schedules are kept for instances of another version of the application. */
     private static final int MAXIMUM_OTHER_CURSORS = 16;
@@ -42,9 +35,9 @@ final class Timetable {
      *
      * @param id the same on all instances
      * @param startsAt the end of the initial delay, on the monotonic clock
-     * @param dispatcher calls the job
+     * @param dispatcher calls the job on another thread
      */
-    record Entry(String id, Schedule schedule, long startsAt, Consumer<Firing> dispatcher) {}
+    record Entry(String id, Schedule schedule, long startsAt, Runnable dispatcher) {}
 
     /** A tick that is due, with the id of its schedule. */
     record Due(String schedule, JobTick tick) {}
@@ -60,10 +53,12 @@ final class Timetable {
         this.catchUp = catchUp;
     }
 
-    Entry add(Schedule schedule, long startsAt, Consumer<Firing> dispatcher) {
+    Entry add(Schedule schedule, long startsAt, Runnable dispatcher) {
         CRC32 checksum = new CRC32();
         checksum.update(schedule.text().getBytes(StandardCharsets.UTF_8));
-        String kind = schedule instanceof Cron ? CRON : schedule instanceof FixedRate ? FIXED_RATE : FIXED_DELAY;
+        String kind = schedule instanceof Cron
+                ? Claim.CRON
+                : schedule instanceof FixedRate ? Claim.FIXED_RATE : Claim.FIXED_DELAY;
         String id = kind + Long.toHexString(checksum.getValue());
         // Equal schedules may differ in their initial delays
         while (find(id).isPresent()) {
@@ -87,7 +82,7 @@ final class Timetable {
     }
 
     /** Any schedule can call the job for a tick that has none here. */
-    Consumer<Firing> dispatcher(Due due) {
+    Runnable dispatcher(Due due) {
         return find(due.schedule).orElse(entries.get(0)).dispatcher;
     }
 
@@ -187,7 +182,7 @@ final class Timetable {
                         .anyMatch(entry -> ticks(entry, state, now)
                                 .firstAfter(
                                         running == null
-                                                ? Instant.EPOCH
+                                                ? state.lastSuccess()
                                                 : running.tick().time())
                                 .isBefore(limit));
     }

@@ -20,6 +20,7 @@ final class ExampleClass extends SimpleJavaFileObject {
             import io.coordination.election.*;
             import io.coordination.jdbc.*;
             import io.coordination.journal.*;
+            import io.coordination.job.*;
             import io.coordination.lock.*;
             import io.coordination.operation.*;
             import io.coordination.spring.event.*;

@@ -4,11 +4,13 @@ import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.connection.ConnectionStateSynchronizer;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.jdbc.JdbcFencingGuard;
+import io.coordination.job.ScheduledJobs;
 import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.FencingToken;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.state.SharedStates;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -37,6 +39,9 @@ public abstract class Surroundings {
 
     @Autowired
     protected ConnectionStateSynchronizer connections;
+
+    @Autowired
+    protected ScheduledJobs jobs;
 
     @Autowired
     protected SharedStates shared;
@@ -76,6 +81,14 @@ public abstract class Surroundings {
 
         public void invoice() {
             done.add("invoice");
+        }
+
+        public void bill(long tenant) {
+            done.add("bill " + tenant);
+        }
+
+        public void settleUntil(Instant time) {
+            done.add("settleUntil " + time);
         }
 
         public boolean expire() {

@@ -14,6 +14,7 @@ import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.spring.annotation.LockProviderToUse;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.Advisor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -40,6 +41,7 @@ public final class ShedLockJobs implements JobFinder {
         SchedulerLock annotation = AnnotatedElementUtils.findMergedAnnotation(method.method(), SchedulerLock.class);
         // ShedLock evaluates an expression for each call, and locks only the creation of a publisher
         if (annotation == null
+                || !interceptsMethods()
                 || annotation.name().contains("#{")
                 || isReactive(method.method().getReturnType())) {
             return null;
@@ -57,8 +59,15 @@ public final class ShedLockJobs implements JobFinder {
 
     @Override
     public boolean expectsJobs() {
-        return beans.getBeansOfType(LockProvider.class).values().stream()
-                .anyMatch(CoordinationLockProvider.class::isInstance);
+        return interceptsMethods()
+                && beans.getBeansOfType(LockProvider.class).values().stream()
+                        .anyMatch(CoordinationLockProvider.class::isInstance);
+    }
+
+    /** In its other mode, ShedLock wraps the scheduler, and locks only the tasks that Spring itself has passed to it. */
+    private boolean interceptsMethods() {
+        return beans.getBeansOfType(Advisor.class, false, false).values().stream()
+                .anyMatch(advisor -> advisor.getClass().getSimpleName().equals("MethodProxyScheduledLockAdvisor"));
     }
 
     private static boolean isReactive(Class<?> type) {

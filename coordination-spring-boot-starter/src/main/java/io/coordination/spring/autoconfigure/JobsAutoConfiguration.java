@@ -14,7 +14,9 @@ import io.coordination.runtime.Workers;
 import io.coordination.spring.actuate.CoordinationNode;
 import io.coordination.spring.adapter.ShedLockJobs;
 import io.coordination.spring.job.FallbackJobStore;
+import io.coordination.spring.job.JobAdvicePostProcessor;
 import io.coordination.spring.job.JobFinder;
+import io.coordination.spring.job.JobTaskScheduler;
 import io.coordination.spring.job.JobTasks;
 import io.coordination.spring.job.ScheduledCalls;
 import io.coordination.time.TimeSource;
@@ -40,6 +42,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.Ordered;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Scheduled jobs. An application that has none gets no table, call or thread from it. Its configurer of tasks must follow all others. */
@@ -75,13 +78,19 @@ public final class JobsAutoConfiguration {
 
     @Bean
     @ConditionalOnBean(ScheduledCalls.class)
-    JobTasks coordinationJobTasks(
+    SchedulingConfigurer coordinationJobTasks(
             ObjectProvider<JobFinder> finders, JobRegistry jobs, ScheduledCalls calls, ConfigurableBeanFactory beans) {
-        return new JobTasks(
+        return JobTaskScheduler.configurer(new JobTasks(
                 SingletonSupplier.of(() -> finders.orderedStream().toList())::obtain,
                 jobs,
                 calls,
-                new EmbeddedValueResolver(beans));
+                new EmbeddedValueResolver(beans)));
+    }
+
+    @Bean
+    @ConditionalOnBean(ScheduledCalls.class)
+    static JobAdvicePostProcessor coordinationJobAdvicePostProcessor(ObjectProvider<ScheduledCalls> calls) {
+        return new JobAdvicePostProcessor(SingletonSupplier.of(calls::getObject)::obtain);
     }
 
     @Bean

@@ -1,36 +1,49 @@
 package io.coordination.spring.job;
 
-import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
 import reactor.core.CoreSubscriber;
 import reactor.core.Scannable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.FluxOperator;
+import reactor.core.publisher.Mono;
 
-/** Marks the Mono or Flux of a scheduled method. Spring calls such a method once, and its task has only the publisher. Loaded only if Reactor is present. */
-public final class JobPublishers {
+/** Follows the Mono or Flux of a scheduled method. Spring calls such a method once, and subscribes for each tick. Loaded only if Reactor is present. */
+final class JobPublishers {
 
     private JobPublishers() {}
 
-    /** Passes everything through. It is found among the parents of the operators that other advice and Spring add. */
+    /** Puts the scheduler's call into the context of a subscription. The task of Spring has only the publisher, and is recognized by this operator. */
     private static final class Marked extends FluxOperator<Object, Object> {
 
         private final ScheduledMethod method;
+        private final ScheduledCalls calls;
 
-        Marked(Flux<Object> source, ScheduledMethod method) {
+        Marked(Flux<Object> source, ScheduledMethod method, ScheduledCalls calls) {
             super(source);
             this.method = method;
+            this.calls = calls;
         }
 
         @Override
         public void subscribe(CoreSubscriber<? super Object> subscriber) {
-            source.subscribe(subscriber);
+            ScheduledCall call = calls.onThread(method);
+            if (call == null) {
+                source.subscribe(subscriber);
+                return;
+            }
+            call.retain();
+            source.doFinally(signal -> call.release())
+                    .contextWrite(context -> context.put(ScheduledCall.class, call))
+                    .subscribe(subscriber);
         }
     }
 
-    /** Returns a publisher of the same values, by which the task of the method is recognized. */
-    public static Flux<Object> mark(Flux<Object> values, Object target, Method method) {
-        return new Marked(values, ScheduledMethod.of(target, method));
+    /** Returns a publisher of the same kind, with the same values. */
+    @SuppressWarnings("unchecked")
+    static Object mark(Object publisher, ScheduledMethod method, ScheduledCalls calls) {
+        Flux<Object> marked = new Marked(Flux.from((Publisher<Object>) publisher), method, calls);
+        return publisher instanceof Mono ? marked.singleOrEmpty() : marked;
     }
 
     static @Nullable ScheduledMethod methodOf(Object publisher) {

@@ -4,22 +4,35 @@ import io.coordination.job.Schedule;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ScheduledFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
 
 /** Stands between {@code @Scheduled} and the scheduler of the application. It takes the schedules of jobs, and passes all other tasks on. */
-final class JobTaskScheduler implements TaskScheduler {
+public final class JobTaskScheduler implements TaskScheduler {
 
     private final TaskScheduler scheduler;
     private final JobTasks jobs;
 
-    JobTaskScheduler(TaskScheduler scheduler, JobTasks jobs) {
+    private JobTaskScheduler(TaskScheduler scheduler, JobTasks jobs) {
         this.scheduler = scheduler;
         this.jobs = jobs;
+    }
+
+    /** Returns a configurer that wraps the scheduler which earlier ones have set. It leaves an application without jobs alone. */
+    public static SchedulingConfigurer configurer(JobTasks jobs) {
+        return registrar -> {
+            if (jobs.areExpected()) {
+                jobs.announce(registrar);
+                registrar.setTaskScheduler(
+                        new JobTaskScheduler(Objects.requireNonNull(registrar.getScheduler()), jobs));
+            }
+        };
     }
 
     @Override

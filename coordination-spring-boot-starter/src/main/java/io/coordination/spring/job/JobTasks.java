@@ -23,14 +23,13 @@ import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
-import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.support.CronTrigger;
 import org.springframework.util.StringUtils;
 import org.springframework.util.StringValueResolver;
 
 /** Registers the tasks of {@code @Scheduled} that are jobs, and runs their firings on the scheduler of the application. */
-public final class JobTasks implements SchedulingConfigurer {
+public final class JobTasks {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.job");
 
@@ -57,16 +56,16 @@ public final class JobTasks implements SchedulingConfigurer {
         this.placeholders = placeholders;
     }
 
-    @Override
-    public void configureTasks(ScheduledTaskRegistrar registrar) {
-        if (finders.get().stream().noneMatch(JobFinder::expectsJobs)) {
-            return;
-        }
+    boolean areExpected() {
+        return finders.get().stream().anyMatch(JobFinder::expectsJobs);
+    }
+
+    /** Takes note of the tasks that are known at the start, before any of them is added. */
+    void announce(ScheduledTaskRegistrar registrar) {
         Stream.of(registrar.getCronTaskList(), registrar.getFixedRateTaskList(), registrar.getFixedDelayTaskList())
                 .flatMap(List::stream)
                 .flatMap(task -> Stream.ofNullable(find(task.getRunnable())))
                 .forEach(found -> names.announce(found.job.lock(), found.method));
-        registrar.setTaskScheduler(new JobTaskScheduler(Objects.requireNonNull(registrar.getScheduler()), this));
     }
 
     private @Nullable Found find(Runnable task) {

@@ -6,9 +6,14 @@ import io.coordination.job.Firing;
 import io.coordination.job.Hold;
 import io.coordination.job.JobRegistry;
 import io.coordination.job.JobTick;
+import io.coordination.lock.LeaseLoss;
+import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockNotAcquiredException.Reason;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
@@ -20,11 +25,16 @@ import org.springframework.aop.ProxyMethodInvocation;
 public final class ScheduledCall {
 
     /** The attribute of an invocation that has its call. */
-    public static final String ATTRIBUTE = ScheduledCall.class.getName();
+    private static final String ATTRIBUTE = ScheduledCall.class.getName();
+
+    private static final int MAXIMUM_CAUSES = 20;
+    private static final Set<LeaseLoss.Reason> LOST_BY_SILENCE =
+            Set.of(LeaseLoss.Reason.EXPIRED, LeaseLoss.Reason.TAKEN);
 
     final ScheduledMethod method;
     final String lock;
 
+    private final boolean isReactive;
     private final Firing firing;
     private final JobRegistry registry;
     private final CompletableFuture<@Nullable Void> stored = new CompletableFuture<>();
@@ -34,6 +44,7 @@ public final class ScheduledCall {
 
     private boolean isInside;
     private boolean hasBegun;
+    private boolean isWorkDone;
     private @Nullable JobTick tick;
     private @Nullable Ending refusal;
     private Ending ending = NotRun.NOT_REACHED;
@@ -41,6 +52,7 @@ public final class ScheduledCall {
     ScheduledCall(ScheduledMethod method, String lock, Firing firing, JobRegistry registry) {
         this.method = method;
         this.lock = lock;
+        this.isReactive = method.isReactive();
         this.firing = firing;
         this.registry = registry;
     }
@@ -53,7 +65,18 @@ public final class ScheduledCall {
                 : null;
     }
 
-    /** Begins an attempt, which needs {@link #leave} and {@link #finish}. Returns false for a call that the job itself makes. */
+    /**
+     * Begins an attempt, which needs {@link #leave} and {@link #finish}, and attaches this call to the invocation. Returns false for another method, and for
+     * a call that the job itself makes.
+     */
+    public boolean enter(MethodInvocation invocation) {
+        boolean isAttempt = method.equals(ScheduledMethod.of(invocation)) && enter();
+        if (isAttempt) {
+            ((ProxyMethodInvocation) invocation).setUserAttribute(ATTRIBUTE, this);
+        }
+        return isAttempt;
+    }
+
     boolean enter() {
         synchronized (this) {
             if (isInside) {
@@ -61,20 +84,39 @@ public final class ScheduledCall {
             }
             isInside = true;
             refusal = null;
+            isWorkDone = false;
             open++;
             return true;
         }
     }
 
-    /** Claims the tick at the first attempt, and makes it the current one of this thread. Returns null if the call must be skipped. */
+    /** Claims the tick at the first attempt, which blocks. Returns null if the call must be skipped. */
     public @Nullable JobTick begin(Hold hold) {
-        JobTick claimed = hasBegun ? tick : firing.begin(hold);
-        synchronized (this) {
-            hasBegun = true;
-            tick = claimed;
+        JobTick claimed = claim(hold);
+        if (!isReactive) {
+            registry.setCurrentTick(claimed);
         }
-        registry.setCurrentTick(claimed);
         return claimed;
+    }
+
+    /** A subscription may be cancelled before or during the claim. The firing then ends after it. */
+    private @Nullable JobTick claim(Hold hold) {
+        synchronized (this) {
+            if (hasBegun || open == 0) {
+                return tick;
+            }
+            open++;
+        }
+        try {
+            JobTick claimed = firing.begin(hold);
+            synchronized (this) {
+                hasBegun = true;
+                tick = claimed;
+            }
+            return claimed;
+        } finally {
+            release();
+        }
     }
 
     /** {@return whether the store has confirmed the claim} */
@@ -89,9 +131,18 @@ public final class ScheduledCall {
         }
     }
 
-    /** The thread of the attempt returns from the method. */
+    /** The loss of the lease does not keep this attempt from doing its work, so the tick is not retried because of it. */
+    public void workIsDone() {
+        synchronized (this) {
+            isWorkDone = true;
+        }
+    }
+
+    /** The method has returned, or its publisher has ended. */
     public void leave() {
-        registry.setCurrentTick(null);
+        if (!isReactive) {
+            registry.setCurrentTick(null);
+        }
         synchronized (this) {
             isInside = false;
         }
@@ -103,15 +154,22 @@ public final class ScheduledCall {
             if (!hasBegun) {
                 ending = NotRun.DECLINED;
             } else if (refusal == null) {
-                ending = new Ending.Ran(
-                        failure instanceof CompletionException && failure.getCause() != null
-                                ? failure.getCause()
-                                : failure);
-            } else if (!(ending instanceof Ending.Ran)) {
+                ending = endingOf(failure);
+            } else if (ending instanceof NotRun) {
                 ending = refusal;
             }
         }
         release();
+    }
+
+    private Ending endingOf(@Nullable Throwable thrown) {
+        Throwable failure =
+                thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
+        boolean hasLostLease = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAXIMUM_CAUSES)
+                .anyMatch(cause -> cause instanceof LeaseLostException lost
+                        && LOST_BY_SILENCE.contains(lost.loss().reason()));
+        return failure != null && hasLostLease && !isWorkDone ? new Ending.Aborted(failure) : new Ending.Ran(failure);
     }
 
     /** The scheduler's call has thrown an exception. The adapter for ShedLock does not see it. */

@@ -1,14 +1,14 @@
 package io.coordination.spring.job;
 
-import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Predicate;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,10 +43,14 @@ public final class ScheduledCalls {
             withdraw(call);
             throw failure;
         } finally {
-            onThread.remove();
-            if (call.release()) {
-                awaitStore(call);
-            }
+            end(call);
+        }
+    }
+
+    private void end(ScheduledCall call) {
+        onThread.remove();
+        if (call.release()) {
+            awaitStore(call);
         }
     }
 
@@ -59,11 +63,17 @@ public final class ScheduledCalls {
     }
 
     private void withdraw(ScheduledCall call) {
-        CompletableFuture<Boolean> arrival = underway.remove(call);
-        if (arrival != null) {
-            arrival.complete(false);
+        if (stopExpecting(call)) {
             call.release();
         }
+    }
+
+    private boolean stopExpecting(ScheduledCall call) {
+        CompletableFuture<Boolean> arrival = underway.remove(call);
+        if (arrival != null) {
+            arrival.complete(true);
+        }
+        return arrival != null;
     }
 
     private static void awaitStore(ScheduledCall call) {
@@ -80,34 +90,53 @@ public final class ScheduledCalls {
         }
     }
 
-    /** Begins an attempt of the scheduler's call of this method. Returns null for a direct call. */
-    public @Nullable ScheduledCall enter(Object target, Method method) {
-        if (onThread.get() == null && underway.isEmpty()) {
-            return null;
+    /** Goes on with the scheduler's call of an {@code @Async} method, on the thread of the executor. */
+    @Nullable
+    Object resume(ScheduledMethod method, MethodInvocation invocation) throws Throwable {
+        ScheduledCall call = method.equals(methodOnThread()) ? null : arrive(method);
+        if (call == null) {
+            return invocation.proceed();
         }
-        ScheduledMethod called = ScheduledMethod.of(target, method);
-        return enter(call -> call.method.equals(called));
+        onThread.set(call);
+        try {
+            return invocation.proceed();
+        } catch (Throwable failure) {
+            call.failed(failure);
+            throw failure;
+        } finally {
+            end(call);
+        }
     }
 
-    /** As {@link #enter(Object, Method)}, for advice that knows only the name of the lock. */
-    public @Nullable ScheduledCall enter(String lock) {
-        return enter(call -> call.lock.equals(lock));
+    private @Nullable ScheduledMethod methodOnThread() {
+        ScheduledCall call = onThread.get();
+        return call == null ? null : call.method;
     }
 
-    private @Nullable ScheduledCall enter(Predicate<ScheduledCall> matches) {
-        ScheduledCall own = onThread.get();
-        if (own != null && matches.test(own)) {
-            return own.enter() ? own : null;
-        }
-        for (ScheduledCall call : underway.keySet()) {
-            CompletableFuture<Boolean> arrival = matches.test(call) ? underway.remove(call) : null;
-            if (arrival != null) {
-                arrival.complete(true);
-                call.enter();
-                call.release();
+    private @Nullable ScheduledCall arrive(ScheduledMethod method) {
+        for (ScheduledCall call : List.copyOf(underway.keySet())) {
+            if (call.method.equals(method) && stopExpecting(call)) {
                 return call;
             }
         }
         return null;
+    }
+
+    /** The scheduler's call of this method on the calling thread; null if there is none. */
+    @Nullable
+    ScheduledCall onThread(ScheduledMethod method) {
+        return method.equals(methodOnThread()) ? onThread.get() : null;
+    }
+
+    /** Begins an attempt of the scheduler's call of this method. Returns null for a direct call. */
+    public @Nullable ScheduledCall enter(MethodInvocation invocation) {
+        ScheduledCall call = onThread.get();
+        return call != null && call.enter(invocation) ? call : null;
+    }
+
+    /** As {@link #enter(MethodInvocation)}, for advice that knows only the name of the lock. */
+    public @Nullable ScheduledCall enter(String lock) {
+        ScheduledCall call = onThread.get();
+        return call != null && call.lock.equals(lock) && call.enter() ? call : null;
     }
 }

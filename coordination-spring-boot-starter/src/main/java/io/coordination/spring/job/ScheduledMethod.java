@@ -1,6 +1,9 @@
 package io.coordination.spring.job;
 
 import java.lang.reflect.Method;
+import java.util.Objects;
+import java.util.Set;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
@@ -24,6 +27,10 @@ public record ScheduledMethod(Object target, Method method) {
         return new ScheduledMethod(target, AopUtils.getMostSpecificMethod(method, AopUtils.getTargetClass(target)));
     }
 
+    static ScheduledMethod of(MethodInvocation invocation) {
+        return of(Objects.requireNonNull(invocation.getThis()), invocation.getMethod());
+    }
+
     /** {@return the class of the target} */
     public Class<?> targetClass() {
         return ClassUtils.getUserClass(AopUtils.getTargetClass(target));
@@ -33,6 +40,11 @@ public record ScheduledMethod(Object target, Method method) {
     boolean isAsync() {
         return AnnotatedElementUtils.hasAnnotation(method, Async.class)
                 || AnnotatedElementUtils.hasAnnotation(targetClass(), Async.class);
+    }
+
+    boolean isReactive() {
+        return Set.of("reactor.core.publisher.Mono", "reactor.core.publisher.Flux")
+                .contains(method.getReturnType().getName());
     }
 
     /** Beans are compared by identity. */

@@ -6,6 +6,7 @@ import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockSet;
 import io.coordination.lock.LockSets;
+import io.coordination.spring.job.ScheduledCall;
 import java.util.concurrent.CompletionStage;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,12 @@ record BlockingCall(LockedMethod method, RunningTransaction transaction) impleme
             return invocation.proceed();
         }
         try (LeaseFrame frame = lease.enter()) {
-            return invocation.proceed();
+            Object result = invocation.proceed();
+            ScheduledCall scheduled = ScheduledCall.of(invocation);
+            if (scheduled != null) {
+                scheduled.workIsDone();
+            }
+            return result;
         } finally {
             lease.closeAndWait();
         }

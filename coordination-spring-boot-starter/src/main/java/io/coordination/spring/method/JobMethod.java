@@ -21,7 +21,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
@@ -110,14 +109,6 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
         }
     }
 
-    /** Returns the scheduler's call, and attaches it to the invocation; null for a direct call. */
-    @Nullable
-    ScheduledCall enter(MethodInvocation invocation) {
-        ScheduledCall call = calls.enter(Objects.requireNonNull(invocation.getThis()), invocation.getMethod());
-        ((ProxyMethodInvocation) invocation).setUserAttribute(ScheduledCall.ATTRIBUTE, call);
-        return call;
-    }
-
     /** Returns null if the call must be skipped. */
     @Nullable
     JobTick begin(ScheduledCall call) {
@@ -130,6 +121,10 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
                 isChosen));
         if (tick != null && !call.isClaimed() && locked.onStoreFailure() == OnStoreFailure.FAIL) {
             throw new JobNotStartedException(MethodNames.inWords(locked.method()), tick);
+        }
+        if ((locked.result().isStage() || locked.result().isPublisher()) && !locked.endsWhenLost()) {
+            // Such work goes on to its end, and only then reports a lost lease
+            call.workIsDone();
         }
         return tick;
     }
@@ -153,7 +148,7 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
     /** Reports the end of {@code inner}, which contains {@link #claiming}. */
     MethodCall reporting(MethodCall inner) {
         return invocation -> {
-            ScheduledCall call = enter(invocation);
+            ScheduledCall call = calls.enter(invocation);
             if (call == null) {
                 return inner.run(invocation);
             }

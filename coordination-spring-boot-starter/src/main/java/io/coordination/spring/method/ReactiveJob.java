@@ -1,49 +1,47 @@
 package io.coordination.spring.method;
 
 import io.coordination.job.JobTick;
-import io.coordination.spring.job.JobPublishers;
 import io.coordination.spring.job.ScheduledCall;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.SignalType;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
-/** Runs a job that returns a Mono or Flux. Spring subscribes once for each tick, on a thread of the scheduler, which may wait for the claim. */
+/** Runs a job that returns a Mono or Flux. A subscription of the scheduler has its call in the context, and claims the tick before it takes the lock. */
 record ReactiveJob(JobMethod job, MethodCall inner) implements MethodCall {
 
     @Override
     @SuppressWarnings("unchecked")
     public Object run(MethodInvocation invocation) throws Throwable {
-        // Copies of an invocation share its attributes, so the publisher sees those of each subscription
+        // Copies of an invocation share its attributes, so the publisher sees the call of each subscription
         Flux<Object> locked = Flux.from((Publisher<Object>) Objects.requireNonNull(inner.run(invocation)));
-        Flux<Object> values = JobPublishers.mark(
-                Flux.defer(() -> subscription(invocation, locked)),
-                Objects.requireNonNull(invocation.getThis()),
-                invocation.getMethod());
+        Flux<Object> values = Flux.deferContextual(context -> {
+            ScheduledCall call = context.getOrDefault(ScheduledCall.class, null);
+            return call != null && call.enter(invocation) ? attempt(call, locked) : locked;
+        });
         return job.locked().result() == ReturnType.MONO ? values.singleOrEmpty() : values;
     }
 
-    private Flux<Object> subscription(MethodInvocation invocation, Flux<Object> locked) {
-        ScheduledCall call = job.enter(invocation);
-        if (call == null) {
-            return locked;
-        }
-        AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-        Flux<Object> values;
-        try {
-            JobTick tick = job.begin(call);
-            values = tick == null ? Flux.empty() : locked.contextWrite(context -> context.put(JobTick.class, tick));
-        } catch (RuntimeException refused) {
-            values = Flux.error(refused);
-        } finally {
-            call.leave();
-        }
-        return values.doOnError(failure::set)
-                .doFinally(signal ->
-                        call.finish(signal == SignalType.CANCEL ? new CancellationException() : failure.get()));
+    /** The attempt finishes before outer advice learns of its end, and may retry it. */
+    private Flux<Object> attempt(ScheduledCall call, Flux<Object> locked) {
+        AtomicBoolean hasFinished = new AtomicBoolean();
+        Consumer<@Nullable Throwable> finish = failure -> {
+            if (hasFinished.compareAndSet(false, true)) {
+                call.leave();
+                call.finish(failure);
+            }
+        };
+        Mono<JobTick> claim = Mono.fromSupplier(() -> job.begin(call));
+        return (Schedulers.isInNonBlockingThread() ? claim.subscribeOn(Schedulers.boundedElastic()) : claim)
+                .flatMapMany(tick -> locked.contextWrite(context -> context.put(JobTick.class, tick)))
+                .doOnComplete(() -> finish.accept(null))
+                .doOnError(finish)
+                .doOnCancel(() -> finish.accept(new CancellationException()));
     }
 }

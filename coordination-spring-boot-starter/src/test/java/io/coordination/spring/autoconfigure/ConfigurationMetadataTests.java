@@ -46,6 +46,7 @@ class ConfigurationMetadataTests {
                         "coordination.jdbc.fence-table",
                         "coordination.jdbc.inbox-table",
                         "coordination.jdbc.initialize-schema",
+                        "coordination.jdbc.job-table",
                         "coordination.jdbc.lock-table",
                         "coordination.jdbc.mailbox-table",
                         "coordination.jdbc.outbox-table",

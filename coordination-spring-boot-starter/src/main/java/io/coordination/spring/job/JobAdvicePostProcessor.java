@@ -1,0 +1,86 @@
+package io.coordination.spring.job;
+
+import io.coordination.annotation.SchedulerLock;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.function.Supplier;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.Pointcut;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.aop.support.StaticMethodMatcherPointcut;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.Schedules;
+
+/**
+ * Follows the scheduler's call of a job to another thread, and into a publisher. Its advice goes right behind that of {@code @Async} and before all other
+ * advice, so that a retry belongs to the same run, and a skipped call is noticed. An order cannot express that place.
+ */
+public final class JobAdvicePostProcessor implements BeanPostProcessor {
+
+    private static final List<String> LOCKS =
+            List.of(SchedulerLock.class.getName(), "net.javacrumbs.shedlock.spring.annotation.SchedulerLock");
+
+    /** Shared, because Spring reuses the class of a proxy only if the pointcuts are equal. */
+    private static final Pointcut POINTCUT = new StaticMethodMatcherPointcut() {
+        @Override
+        public boolean matches(Method method, Class<?> targetClass) {
+            if (method.getParameterCount() > 0) {
+                return false;
+            }
+            MergedAnnotations annotations = MergedAnnotations.from(
+                    AopUtils.getMostSpecificMethod(method, targetClass), SearchStrategy.TYPE_HIERARCHY);
+            return (annotations.isPresent(Scheduled.class) || annotations.isPresent(Schedules.class))
+                    && LOCKS.stream().anyMatch(annotations::isPresent);
+        }
+    };
+
+    private final Supplier<ScheduledCalls> calls;
+
+    /** The calls are asked for when the first job is called. */
+    public JobAdvicePostProcessor(Supplier<ScheduledCalls> calls) {
+        this.calls = calls;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        if (bean instanceof Advised outermost
+                && outermost.getTargetClass() != null
+                && AopUtils.canApply(POINTCUT, AopProxyUtils.ultimateTargetClass(bean))) {
+            advise(outermost);
+        }
+        return bean;
+    }
+
+    private void advise(Advised outermost) {
+        Advised proxy = outermost;
+        int position = 0;
+        for (Object each = outermost; each instanceof Advised inner; each = AopProxyUtils.getSingletonTarget(inner)) {
+            Advisor[] advisors = inner.getAdvisors();
+            for (int i = 0; i < advisors.length; i++) {
+                if (advisors[i] instanceof AsyncAnnotationAdvisor) {
+                    proxy = inner;
+                    position = i + 1;
+                }
+            }
+        }
+        if (!proxy.isFrozen()) {
+            proxy.addAdvisor(position, new DefaultPointcutAdvisor(POINTCUT, (MethodInterceptor) this::follow));
+        }
+    }
+
+    private @Nullable Object follow(MethodInvocation invocation) throws Throwable {
+        ScheduledMethod method = ScheduledMethod.of(invocation);
+        Object result = calls.get().resume(method, invocation);
+        return result != null && method.isReactive() ? JobPublishers.mark(result, method, calls.get()) : result;
+    }
+}
