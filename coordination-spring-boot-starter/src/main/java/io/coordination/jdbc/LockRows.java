@@ -109,12 +109,14 @@ final class LockRows {
 
     /** Extends the leases that these claims still hold. */
     void renew(JdbcOperations jdbc, List<Claim> claims) {
-        Map<String, Long> leases = claims.stream().collect(Collectors.toMap(Claim::owner, Claim::lease, Math::max));
+        // By lock and ticket, because one ticket may hold several permits, each with its own minimum hold
+        Map<String, Long> leases =
+                claims.stream().collect(Collectors.toMap(claim -> claim.id() + claim.owner(), Claim::lease, Math::max));
         long usual = leases.values().iterator().next();
         leases.values().removeIf(lease -> lease == usual);
         Sql length = leases.isEmpty()
                 ? new Sql("?", usual)
-                : new Sql("case owner ")
+                : new Sql("case concat(id, owner) ")
                         .addEach(
                                 leases.entrySet(),
                                 " ",
