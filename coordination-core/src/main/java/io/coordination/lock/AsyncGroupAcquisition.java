@@ -64,7 +64,9 @@ final class AsyncGroupAcquisition {
                 pending = null;
                 group.add(request.join());
             }
-            if (!result.complete(group.finish())) {
+            Lease all = group.finish();
+            LeaseHandle.forEach(all, LeaseHandle::storeHold);
+            if (!result.complete(all)) {
                 Lease unused = group.giveBack();
             }
         } catch (RuntimeException | Error failure) {

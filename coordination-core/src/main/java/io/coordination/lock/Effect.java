@@ -30,8 +30,8 @@ sealed interface Effect {
     /** Tell the store that the ticket is done with. */
     record Release(Resource resource, Ticket ticket) implements Effect {}
 
-    /** Tell the callers that wait for a release whether the store has confirmed it. */
-    record Confirm(CompletableFuture<Boolean> confirmation, boolean isReleased) implements Effect {}
+    /** Tell the callers that wait for a release or a minimum hold whether the store has confirmed it. */
+    record Confirm(CompletableFuture<Boolean> confirmation, boolean isConfirmed) implements Effect {}
 
     record Give(Grant grant) implements OfGrant {}
 
@@ -47,6 +47,9 @@ sealed interface Effect {
     record AtRisk(Grant grant, @Nullable Throwable cause) implements OfGrant {}
 
     record HeldLong(Grant grant) implements OfGrant {}
+
+    /** Report that the lease has expired before the store confirmed the minimum hold. */
+    record HoldUnconfirmed(Grant grant) implements OfGrant {}
 
     /** Report that a grant has ended, as its state says. */
     record Ended(Grant grant) implements OfGrant {}

@@ -51,7 +51,7 @@ final class EffectRunner {
         } else if (effect instanceof Effect.Release release) {
             release(release.resource(), release.ticket());
         } else if (effect instanceof Effect.Confirm confirm) {
-            confirm.confirmation().complete(confirm.isReleased());
+            confirm.confirmation().complete(confirm.isConfirmed());
         } else if (effect instanceof Effect.Give give) {
             give(give.grant());
         } else if (effect instanceof Effect.Refuse refuse) {
@@ -69,6 +69,8 @@ final class EffectRunner {
             atRisk(atRisk.grant(), atRisk.cause());
         } else if (effect instanceof Effect.HeldLong heldLong) {
             heldLong(heldLong.grant());
+        } else if (effect instanceof Effect.HoldUnconfirmed unconfirmed) {
+            holdUnconfirmed(unconfirmed.grant());
         } else if (effect instanceof Effect.Ended ended) {
             ended(ended.grant());
         }
@@ -185,6 +187,14 @@ final class EffectRunner {
                 grant.token(),
                 grant.waiter.holder,
                 grant.hold().longestHold());
+    }
+
+    private void holdUnconfirmed(Grant grant) {
+        log.atLevel(riskWarnings.isAllowed() ? Level.WARN : Level.DEBUG)
+                .log(
+                        "The store did not confirm the minimum hold of {} before its lease expired. Another instance may take the lock"
+                                + " early. Check the connection to the store.",
+                        grant.waiter.resource);
     }
 
     private void ended(Grant grant) {

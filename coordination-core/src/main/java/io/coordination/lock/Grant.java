@@ -40,6 +40,10 @@ final class Grant implements Outcome {
 
     private record ChangedHold(LockOptions times, long since) {}
 
+    /** Null until work begins under a minimum hold. */
+    @Nullable
+    StoredHold storedHold;
+
     boolean warnedOfLongHold;
 
     /**
@@ -140,11 +144,31 @@ final class Grant implements Outcome {
 
     /** When its lock needs the next step, on the monotonic clock. */
     long due() {
+        if (isLeftToStore()) {
+            return keptUntil();
+        }
         long ofLease = waiter.options.renew() ? Math.min(tenure.deadline(), tenure.renewalDue()) : tenure.deadline();
+        if (storedHold != null) {
+            ofLease = Math.min(ofLease, storedHold.due());
+        }
         if (isOver()) {
             return Math.min(ofLease, keptUntil());
         }
         return Math.min(ofLease, warnedOfLongHold ? heldUntil() : halfOfHold());
+    }
+
+    /** Whether only its minimum hold remains, and that needs no further renewal. */
+    boolean isLeftToStore() {
+        return storedHold != null && isOver() && !storedHold.needsRenewals();
+    }
+
+    /** A lease that was lengthened for a hold is not handed over: after a crash of the next holder it would last too long. */
+    boolean mayHandOverTo(Waiter next, Moment now) {
+        return (storedHold == null || storedHold.requestedUntil() == 0) && tenure.mayHandOverTo(next, now);
+    }
+
+    LeaseRequest renewal(Duration length, Moment now) {
+        return new LeaseRequest(waiter.resource, tenure.ticket, length, waiter.holder, now);
     }
 
     /** Others are kept out until then, even if this grant has ended. */

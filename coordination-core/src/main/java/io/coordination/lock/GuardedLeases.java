@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Passes new leases to their callers after the check of the {@link LeaseGuard}, if there is one. Re-entry needs no check. */
@@ -36,22 +37,29 @@ record GuardedLeases(@Nullable LeaseGuard guard) {
         }
     }
 
-    /** Completes the result with the lease, or releases the lease. */
-    void complete(CompletableFuture<Lease> result, Lease lease) {
+    /** Completes the result with the lease, or releases the lease. {@code onReady} runs before the caller can use it. */
+    void complete(CompletableFuture<Lease> result, LeaseHandle lease, Consumer<LeaseHandle> onReady) {
         CompletableFuture<?> check = check(lease);
         if (check == null) {
-            complete(result, lease, null);
+            complete(result, lease, onReady, null);
         } else {
-            Object unused = check.whenComplete((done, failure) -> complete(result, lease, failure));
+            Object unused = check.whenComplete((done, failure) -> complete(result, lease, onReady, failure));
         }
     }
 
-    private static void complete(CompletableFuture<Lease> result, Lease lease, @Nullable Throwable failure) {
+    private static void complete(
+            CompletableFuture<Lease> result,
+            LeaseHandle lease,
+            Consumer<LeaseHandle> onReady,
+            @Nullable Throwable failure) {
         if (failure != null) {
-            lease.close();
+            lease.closeUnused();
             result.completeExceptionally(failure);
-        } else if (!result.complete(lease)) {
-            lease.close();
+            return;
+        }
+        onReady.accept(lease);
+        if (!result.complete(lease)) {
+            lease.closeUnused();
         }
     }
 

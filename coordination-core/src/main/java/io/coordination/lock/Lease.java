@@ -46,8 +46,8 @@ public interface Lease extends AutoCloseable {
     void onLost(Consumer<? super LeaseLoss> listener);
 
     /**
-     * Replaces the {@link LockOptions#minimumHold} and the {@link LockOptions#maximumHold} of this grant, both counted from now. Throws as
-     * {@link #ensureHeld}.
+     * Replaces the {@link LockOptions#minimumHold} and the {@link LockOptions#maximumHold} of this grant, both counted from now. A shorter minimum
+     * hold does not replace one that the store has already: that one applies if this instance ends first. Throws as {@link #ensureHeld}.
      */
     default void holdFor(Duration atLeast, Duration atMost) {
         throw new UnsupportedOperationException(getClass().getName() + " does not pass holdFor on to its lease.");
@@ -68,9 +68,10 @@ public interface Lease extends AutoCloseable {
 
     /**
      * As {@link #close}, and waits up to 2 s until the store has released the lock, so that another instance can take it. An interrupt does not end the
-     * wait, and stays set. There is no wait if the lock stays in this instance: for another handle, a waiter or a minimum hold.
+     * wait, and stays set. During a minimum hold, it waits until the store has that hold instead. There is no wait if the lock stays in this instance for
+     * another handle or a waiter.
      *
-     * @return false if the store has failed or not answered in time; the release is then repeated in the background
+     * @return false if the store has failed or not answered in time; the request is then repeated in the background
      */
     default boolean closeAndWait() {
         close();

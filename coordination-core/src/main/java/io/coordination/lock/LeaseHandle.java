@@ -52,11 +52,30 @@ final class LeaseHandle implements Lease {
             Function<Resource, Stripe> stripes,
             ThreadFrames frames,
             WorkListeners workListeners,
+            HoldLimit holdLimit,
             UnaryOperator<Runnable> callbacks) {}
 
     LeaseHandle(Grant grant, Manager manager) {
         this.grant = grant;
         this.manager = manager;
+    }
+
+    /** Runs the action for a handle, or for each handle of a group. Leases of other types are left out. */
+    static void forEach(Lease lease, Consumer<LeaseHandle> action) {
+        if (lease instanceof LeaseHandle handle) {
+            action.accept(handle);
+            return;
+        }
+        for (Lease each : lease.byResource().values()) {
+            if (each instanceof LeaseHandle handle) {
+                action.accept(handle);
+            }
+        }
+    }
+
+    static Lease prepareThreadFor(Lease lease) {
+        forEach(lease, LeaseHandle::prepareCallingThread);
+        return lease;
     }
 
     @Override
@@ -127,8 +146,19 @@ final class LeaseHandle implements Lease {
             // The timer may be late, and a maximum hold that has passed must not be extended
             lock.tick(now);
             grant.holdFor(times, now);
+            lock.storeHold(grant, manager.holdLimit.longestRenewal(grant), now);
         });
         ensureHeld();
+        manager.holdLimit.warnIfExceeded(grant, atLeast);
+    }
+
+    /** Writes the minimum hold into the store. Called when the caller gets the lease, and with several locks when it has all of them. */
+    void storeHold() {
+        Duration minimumHold = grant.waiter.options.minimumHold();
+        if (!minimumHold.isZero()) {
+            step((lock, now) -> lock.storeHold(grant, manager.holdLimit.longestRenewal(grant), now));
+            manager.holdLimit.warnIfExceeded(grant, minimumHold);
+        }
     }
 
     @Override
@@ -163,6 +193,13 @@ final class LeaseHandle implements Lease {
     /** As {@link #close}, for a lease under which no work was done. If this is the last handle, the minimum hold does not apply. */
     void closeUnused() {
         if (closeHandle()) {
+            step((lock, now) -> lock.giveUp(grant.waiter, now));
+        }
+    }
+
+    /** As {@link #closeUnused}, and also ends the minimum hold of a grant that is over. */
+    void closeWithoutHold() {
+        if (closeHandle() || grant.isOver()) {
             step((lock, now) -> lock.giveUp(grant.waiter, now));
         }
     }
@@ -216,7 +253,7 @@ final class LeaseHandle implements Lease {
                 : Releases.NONE_PENDING;
     }
 
-    void prepareCallingThread() {
+    private void prepareCallingThread() {
         manager.workListeners.beforeWork(this, grant.grantedAt.nanos());
     }
 

@@ -31,7 +31,8 @@ public interface LeaseStore {
     /** Asks for the lease, or for a place in the queue for it. The answer may come on any thread. */
     void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply);
 
-    /** Asks that the lease, which the ticket holds, last for another {@link LeaseRequest#lease()}. */
+    /** Asks that the lease, which the ticket holds, last for another {@link LeaseRequest#lease()}. A renewal never shortens a lease. For a
+     * minimum hold, it may be much longer than the lease of the acquisition, up to {@link LockOptions#LONGEST}. */
     void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply);
 
     /** Ends the acquisition of this ticket, whether it holds the lease or waits for it. */
@@ -42,7 +43,8 @@ public interface LeaseStore {
         return true;
     }
 
-    /** {@return the longest lease that it grants at a time} The manager shortens a longer one to this. */
+    /** {@return the longest lease that it grants at a time} The manager shortens a longer one to this. A store with a limit below the default
+     * is never asked to renew for longer than the lease of the acquisition. */
     default Duration longestLease() {
         return LockOptions.LONGEST;
     }

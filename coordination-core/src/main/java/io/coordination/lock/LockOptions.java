@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param maximumHold when a lease ends although its holder goes on, if {@code minimumHold} is not longer; default 10 minutes
  * @param onLost what the loss of the lease does to the body under it; default {@link OnLost#REPORT}
  * @param renew whether the lease renews itself; if not, it ends after {@code lease}; default true
- * @param minimumHold for how long others are kept out at least, though the holder is done before; for work that is started at the same time by clocks that
- *     differ; default zero
+ * @param minimumHold for how long others are kept out at least, even if the holder finishes or crashes before; voters keep it for at most
+ *     one lease after the holder has ended; default zero
  * @param permits how many callers may hold the resource at once, on all instances together; from 1 to {@value #MAXIMUM_PERMITS}, default 1
  */
 public record LockOptions(

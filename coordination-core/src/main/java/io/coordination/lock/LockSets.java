@@ -25,4 +25,10 @@ public final class LockSets {
                 ? manager.acquireAsync(locks.resources().get(0), locks.options().get(0))
                 : manager.acquireAllAsync(locks, held);
     }
+
+    /** Closes a lease and ends its minimum holds, so that the caller can acquire the same locks again. */
+    public static void closeWithoutHold(Lease lease) {
+        LeaseHandle.forEach(lease, LeaseHandle::closeWithoutHold);
+        lease.close();
+    }
 }

@@ -37,7 +37,8 @@ public record LockStatus(
         }
     }
 
-    /** A lease held by this instance since this wall clock time. {@code remaining} is the time left without a further renewal. */
+    /** A lease held by this instance since this wall clock time. {@code remaining} is the time left without a further renewal. The state is
+     * {@code RELEASED} while only the minimum hold remains. */
     public record Held(
             Holder holder, FencingToken token, Instant since, Duration heldFor, Duration remaining, LeaseState state) {}
 }

@@ -102,12 +102,13 @@ record LockStatuses(TimeSource time, List<Stripe> all, Function<Resource, Stripe
     }
 
     private static LockStatus.Held held(Grant grant, Moment now) {
+        StoredHold hold = grant.storedHold;
         return new LockStatus.Held(
                 grant.waiter.holder,
                 grant.token(),
                 Instant.EPOCH.plus(grant.grantedAt.micros(), ChronoUnit.MICROS),
                 Duration.ofNanos(now.nanos() - grant.grantedAt.nanos()),
-                grant.tenure.remaining(now),
-                grant.state());
+                hold != null && grant.isLeftToStore() ? hold.remaining(now) : grant.tenure.remaining(now),
+                grant.isOver() ? LeaseState.RELEASED : grant.state());
     }
 }

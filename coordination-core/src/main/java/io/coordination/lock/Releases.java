@@ -3,6 +3,8 @@ package io.coordination.lock;
 import io.coordination.time.Moment;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +15,7 @@ final class Releases {
 
     static final CompletableFuture<Boolean> NONE_PENDING = CompletableFuture.completedFuture(true);
 
-    /** Beyond so many the lease of the oldest is left to run out. */
+    /** Beyond so many the lease that ends first is left to run out. */
     private static final int MOST = 16;
 
     private final Resource resource;
@@ -30,16 +32,25 @@ final class Releases {
     }
 
     void begin(Ticket ticket, Duration lease, Moment now) {
+        begin(ticket, lease, 0, now);
+    }
+
+    /** @param holdEnds until then the store may keep the lease for a minimum hold */
+    void begin(Ticket ticket, Duration lease, long holdEnds, Moment now) {
+        long until = Math.max(now.nanos(), holdEnds) + lease.toNanos();
         Pending repeated = find(ticket);
         if (repeated != null) {
             pending.remove(repeated);
+            until = Math.max(until, repeated.until);
         } else if (pending.size() == MOST) {
-            effects.add(new Effect.Confirm(pending.remove(0).confirmation, false));
+            Pending first = Collections.min(pending, Comparator.comparingLong(Pending::until));
+            pending.remove(first);
+            effects.add(new Effect.Confirm(first.confirmation, false));
         }
         Effect.Release effect = new Effect.Release(resource, ticket);
         long pause = lease.toNanos() / 10;
         CompletableFuture<Boolean> confirmation = repeated == null ? new CompletableFuture<>() : repeated.confirmation;
-        pending.add(new Pending(effect, now.nanos() + lease.toNanos(), now.nanos() + pause, pause, confirmation));
+        pending.add(new Pending(effect, until, now.nanos() + pause, pause, confirmation));
         effects.add(effect);
     }
 

@@ -11,13 +11,13 @@ final class Renewals {
 
     static void tick(Grant held, Moment now, Queue<Effect> effects) {
         Tenure current = held.tenure;
-        if (held.waiter.options.renew() && current.renewalDue() <= now.nanos()) {
+        if (held.waiter.options.renew() && !held.isLeftToStore() && current.renewalDue() <= now.nanos()) {
             if (current.renewalLeaves(now)) {
                 atRisk(held, null, effects);
             }
-            effects.add(new Effect.Renew(
-                    new LeaseRequest(held.waiter.resource, current.ticket, current.lease, held.waiter.holder, now)));
+            effects.add(new Effect.Renew(held.renewal(current.lease, now)));
         }
+        MinimumHolds.tick(held, now, effects);
         if (!held.isOver() && !held.warnedOfLongHold && held.halfOfHold() <= now.nanos()) {
             held.warnedOfLongHold = true;
             effects.add(new Effect.HeldLong(held));
@@ -25,6 +25,15 @@ final class Renewals {
     }
 
     static void answered(Grant held, LeaseRequest request, RenewAnswer answer, Moment now, Queue<Effect> effects) {
+        // Any other renewal is that of a minimum hold
+        if (held.waiter.options.renew() && request.lease().equals(held.tenure.lease)) {
+            leaseAnswered(held, request, answer, now, effects);
+        }
+        MinimumHolds.answered(held, request, answer, effects);
+    }
+
+    private static void leaseAnswered(
+            Grant held, LeaseRequest request, RenewAnswer answer, Moment now, Queue<Effect> effects) {
         if (answer instanceof RenewAnswer.Renewed renewed) {
             held.tenure.renewed(renewed, now);
             if (!held.isOver()) {

@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  * state      means                                  leaves by
  * IDLE       not wanted in this process             want -> ASKING, or HELD by the fast path
  * ASKING     waiters; one request with the store    granted -> HELD; last waiter gone -> IDLE, request withdrawn
- * HELD       a tenure, its first waiter's grant     released -> HELD by hand-over, ASKING or IDLE, or RESTING; lost -> ASKING or IDLE
- * RESTING    a tenure whose holder is done early    minimum hold passed -> as if released then; shut down -> IDLE, the lease runs out
+ * HELD       a tenure, its first waiter's grant     released -> HELD by hand-over, ASKING or IDLE, or RESTING; lost -> ASKING, IDLE or RESTING
+ * RESTING    only the minimum hold remains          hold passed -> as if released then; shut down -> IDLE, the store keeps the hold
  * </pre>
  *
- * Beside these, releases are repeated until the store has confirmed them or the lease must have run out.
+ * Beside these, releases are repeated until the store has confirmed them or the lease must have run out. See also {@link MinimumHolds}.
  */
 final class ResourceLock {
 
@@ -73,7 +73,7 @@ final class ResourceLock {
             waiters.queue.remove(waiter);
             effects.add(new Effect.Refuse(waiter, refusal(), now));
         } else {
-            tell(waiter);
+            Waiters.tell(waiter, effects);
         }
         return waiter;
     }
@@ -84,12 +84,10 @@ final class ResourceLock {
         if (waiters.queue.remove(waiter)) {
             effects.add(new Effect.GaveUp(waiter, now));
             withdrawIfNobodyWaits(now);
-        } else if (grant != null && grant.waiter == waiter && !grant.isOver()) {
-            released(grant, now);
-            if (grant != null && grant.isOver()) {
-                // Nothing was done under it.
-                passOn(grant.tenure, now);
-            }
+        } else if (grant != null && grant.waiter == waiter) {
+            // Nothing was done under it, so its minimum hold does not apply.
+            GrantEnds.release(grant, now, effects);
+            passOn(grant, now);
         }
     }
 
@@ -97,6 +95,10 @@ final class ResourceLock {
     boolean adopt(LeaseRequest request, AcquireAnswer.Granted granted, Waiter waiter, Moment now) {
         loseIfOver(now);
         Tenure begun = Tenure.of(request, granted, now);
+        if (grant != null && grant.isOver() && !begun.isOver(now)) {
+            // The store does not have its minimum hold any more.
+            end(grant.tenure, now);
+        }
         if (grant != null || begun.isOver(now)) {
             withdraw(request, now);
             return false;
@@ -108,7 +110,7 @@ final class ResourceLock {
             asking = null;
             // A released ticket is never used again.
             waiters.queue.element().ticket = tickets.next(now);
-            waiters.queue.forEach(this::tell);
+            waiters.tellAll(effects);
         }
         return true;
     }
@@ -143,11 +145,7 @@ final class ResourceLock {
         } else if (answer instanceof AcquireAnswer.TakenAway) {
             renewalAnswered(request, new RenewAnswer.NotHeld(), now);
         } else if (asking != null && asking.isOutstanding(request)) {
-            if (answer instanceof AcquireAnswer.Busy busy) {
-                asking.busy(busy, now);
-            } else if (answer instanceof AcquireAnswer.Unknown unknown) {
-                asking.failed(unknown.cause(), now);
-            }
+            asking.notGranted(answer, now);
             afterFruitlessAttempt(now);
         }
     }
@@ -162,6 +160,7 @@ final class ResourceLock {
             lose(held, LeaseLoss.Reason.TAKEN, now);
         } else {
             Renewals.answered(held, request, answer, now, effects);
+            leaveIfShuttingDown(now);
         }
     }
 
@@ -174,23 +173,29 @@ final class ResourceLock {
         }
     }
 
+    void storeHold(Grant held, Duration longestRenewal, Moment now) {
+        loseIfOver(now);
+        MinimumHolds.begin(held, longestRenewal, now, effects);
+    }
+
     void released(Grant ended, Moment now) {
         loseIfOver(now);
-        if (grant != ended) {
+        if (grant != ended || ended.isOver()) {
             return;
         }
-        ended.released(now);
-        effects.add(new Effect.Ended(ended));
+        GrantEnds.release(ended, now, effects);
         if (ended.keptUntil() <= now.nanos()) {
-            passOn(ended.tenure, now);
-        } else if (isShuttingDown) {
-            leaveToRunOut(ended, now);
+            passOn(ended, now);
+        } else {
+            MinimumHolds.rest(ended, now, effects);
+            leaveIfShuttingDown(now);
         }
     }
 
-    private void passOn(Tenure current, Moment now) {
+    private void passOn(Grant ended, Moment now) {
+        Tenure current = ended.tenure;
         Waiter next = waiters.queue.peek();
-        if (next != null && current.mayHandOverTo(next, now)) {
+        if (next != null && ended.mayHandOverTo(next, now)) {
             current.handOver();
             give(waiters.queue.remove(), current, now);
         } else if (next == null && fastPath != null && fastPath.tryRelease(resource, current.ticket)) {
@@ -243,9 +248,7 @@ final class ResourceLock {
         loseIfOver(now);
         isShuttingDown = true;
         refuse(waiters.take(waiter -> true), Refusal.SHUT_DOWN, now);
-        if (grant != null && grant.isOver()) {
-            leaveToRunOut(grant, now);
-        }
+        leaveIfShuttingDown(now);
     }
 
     // ---- queries
@@ -266,9 +269,9 @@ final class ResourceLock {
         return grant;
     }
 
-    /** Completes when the store has answered the release of the lease of a grant; at once if no such release is pending. */
+    /** Completes when the store has answered the release or the minimum hold of a grant; at once if neither is pending. */
     CompletableFuture<Boolean> confirmation(Grant ended) {
-        return releases.confirmation(ended.tenure.ticket);
+        return grant == ended ? MinimumHolds.confirmation(ended) : releases.confirmation(ended.tenure.ticket);
     }
 
     /** Why its waiters have no grant; null if the store has not answered yet. */
@@ -299,7 +302,7 @@ final class ResourceLock {
 
     private void afterFruitlessAttempt(Moment now) {
         refuse(waiters.take(Waiter::triesOnce), refusal(), now);
-        waiters.queue.forEach(this::tell);
+        waiters.tellAll(effects);
         attemptIfDue(now);
     }
 
@@ -335,8 +338,12 @@ final class ResourceLock {
 
     /** Releases the lease, and asks for a new one for the next waiter. */
     private void end(Tenure over, Moment now) {
+        releases.begin(over.ticket, over.lease, MinimumHolds.end(grant, effects), now);
+        forgetGrant(now);
+    }
+
+    private void forgetGrant(Moment now) {
         grant = null;
-        releases.begin(over.ticket, over.lease, now);
         Waiter next = waiters.queue.peek();
         if (next != null) {
             ask(next, now);
@@ -351,23 +358,23 @@ final class ResourceLock {
     }
 
     private void lose(Grant held, LeaseLoss.Reason reason, Moment now) {
-        if (!held.isOver()) {
-            held.lost(reason, now);
-            effects.add(new Effect.Ended(held));
+        GrantEnds.lose(held, reason, now, effects);
+        if (reason != LeaseLoss.Reason.EXPIRED || !MinimumHolds.outlastsLease(held, now, effects)) {
+            end(held.tenure, now);
+        } else if (isShuttingDown || MinimumHolds.mayHavePassed(held, now)) {
+            forgetGrant(now);
         }
-        end(held.tenure, now);
     }
 
-    /** This process ends. The store keeps others out for the rest of the minimum hold. */
-    private void leaveToRunOut(Grant last, Moment now) {
-        Duration left = Duration.ofNanos(Math.max(1_000_000, last.keptUntil() - now.nanos()));
-        effects.add(new Effect.Renew(new LeaseRequest(resource, last.tenure.ticket, left, last.waiter.holder, now)));
-        grant = null;
+    private void leaveIfShuttingDown(Moment now) {
+        if (isShuttingDown && grant != null && grant.isOver() && MinimumHolds.leave(grant, now, effects)) {
+            grant = null;
+        }
     }
 
     private void watch(Grant held, Moment now) {
         if (held.isOver() && held.keptUntil() <= now.nanos()) {
-            passOn(held.tenure, now);
+            passOn(held, now);
         } else if (!held.isOver() && held.heldUntil() <= now.nanos()) {
             lose(held, LeaseLoss.Reason.MAXIMUM_HOLD, now);
         } else {
@@ -402,12 +409,5 @@ final class ResourceLock {
             return Refusal.busy(grant.waiter.holder.toString());
         }
         return asking != null ? asking.refusal() : Refusal.busy(null);
-    }
-
-    private void tell(Waiter waiter) {
-        if (!waiter.told) {
-            waiter.told = true;
-            effects.add(new Effect.Waiting(waiter));
-        }
     }
 }

@@ -58,7 +58,15 @@ final class StoreRequest {
         return request;
     }
 
-    void busy(AcquireAnswer.Busy answer, Moment now) {
+    void notGranted(AcquireAnswer answer, Moment now) {
+        if (answer instanceof AcquireAnswer.Busy refusal) {
+            busy(refusal, now);
+        } else if (answer instanceof AcquireAnswer.Unknown unknown) {
+            failed(unknown.cause(), now);
+        }
+    }
+
+    private void busy(AcquireAnswer.Busy answer, Moment now) {
         outstanding = null;
         failures = 0;
         failure = null;

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +69,12 @@ final class StripedLockManager implements DistributedLockManager {
         this.census = new Census(from.maximumWaiting, from.maximumResources);
         this.runner = new EffectRunner(store, from.observers, census, this::stripe, time);
         this.forHandles = new LeaseHandle.Manager(
-                time, this::stripe, frames, new WorkListeners(from.workListeners, time), this::callback);
+                time,
+                this::stripe,
+                frames,
+                new WorkListeners(from.workListeners, time),
+                new HoldLimit(longestLease),
+                this::callback);
         this.alarm = new Alarm(scheduler, this::tick);
         this.blockedHolders =
                 new BlockedHolders(time, scheduler, resource -> stripe(resource).read(resource, ResourceLock::held));
@@ -115,35 +121,31 @@ final class StripedLockManager implements DistributedLockManager {
         return lease;
     }
 
-    /** @param lease a handle, or a group of handles */
-    private static Lease prepareThreadFor(Lease lease) {
-        if (lease instanceof LeaseHandle handle) {
-            handle.prepareCallingThread();
-        } else {
-            lease.byResource().values().forEach(StripedLockManager::prepareThreadFor);
-        }
-        return lease;
-    }
-
     private Lease readyForWork(Lease lease) throws InterruptedException {
         try {
             guarded.await(lease);
-            return prepareThreadFor(lease);
+            LeaseHandle.forEach(LeaseHandle.prepareThreadFor(lease), LeaseHandle::storeHold);
+            return lease;
         } catch (InterruptedException | RuntimeException | Error failed) {
+            LeaseHandle.forEach(lease, LeaseHandle::closeUnused);
             lease.closeAndWait();
             throw failed;
         }
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // what becomes of the stages that are hooked in is told to the result
     public CompletableFuture<Lease> acquireAsync(Resource resource, LockOptions options) {
+        return takeAsync(resource, options, LeaseHandle::storeHold);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the outcome of each stage that is added here goes to the result
+    private CompletableFuture<Lease> takeAsync(Resource resource, LockOptions options, Consumer<LeaseHandle> onReady) {
         Waiter waiter = begin(resource, options);
         CompletableFuture<Lease> result = new CompletableFuture<>();
         if (waiter.isDone()) {
-            settle(waiter, result);
+            settle(waiter, result, onReady);
         } else {
-            waiter.thenRunAsync(decorated(() -> settle(waiter, result)), executor)
+            waiter.thenRunAsync(decorated(() -> settle(waiter, result, onReady)), executor)
                     .whenComplete((done, rejected) -> {
                         if (rejected != null) {
                             giveUp(waiter);
@@ -183,7 +185,7 @@ final class StripedLockManager implements DistributedLockManager {
     @Override
     public <T extends @Nullable Object> CompletableFuture<T> callAsync(
             Resource resource, LockOptions options, Function<? super Lease, ? extends CompletionStage<T>> body) {
-        return AsyncCall.run(acquireAsync(resource, options), lease -> body.apply(prepareThreadFor(lease)));
+        return AsyncCall.run(acquireAsync(resource, options), lease -> body.apply(LeaseHandle.prepareThreadFor(lease)));
     }
 
     @Override
@@ -193,13 +195,14 @@ final class StripedLockManager implements DistributedLockManager {
 
     @Override
     public CompletableFuture<Lease> acquireAllAsync(LockSet locks, Map<Resource, Lease> held) {
-        return AsyncGroupAcquisition.acquire(locks, held, time, this::acquireAsync);
+        return AsyncGroupAcquisition.acquire(
+                locks, held, time, (resource, options) -> takeAsync(resource, options, lease -> {}));
     }
 
     @Override
     public <T extends @Nullable Object> CompletableFuture<T> callAllAsync(
             LockSet locks, Function<? super Lease, ? extends CompletionStage<T>> body) {
-        return AsyncCall.run(acquireAllAsync(locks), lease -> body.apply(prepareThreadFor(lease)));
+        return AsyncCall.run(acquireAllAsync(locks), lease -> body.apply(LeaseHandle.prepareThreadFor(lease)));
     }
 
     @Override
@@ -345,9 +348,9 @@ final class StripedLockManager implements DistributedLockManager {
         return holder;
     }
 
-    private void settle(Waiter waiter, CompletableFuture<Lease> result) {
+    private void settle(Waiter waiter, CompletableFuture<Lease> result, Consumer<LeaseHandle> onReady) {
         try {
-            guarded.complete(result, lease(waiter, waiter.join()));
+            guarded.complete(result, lease(waiter, waiter.join()), onReady);
         } catch (LockNotAcquiredException refused) {
             result.completeExceptionally(refused);
         }

@@ -49,6 +49,11 @@ final class Tenure {
         return countsFrom.nanos() + authority();
     }
 
+    /** The store keeps the lease at least until then. */
+    long endInStore() {
+        return countsFrom.nanos() + lease.toNanos();
+    }
+
     Duration remaining(Moment now) {
         return Duration.ofNanos(Math.max(0, authority() - now.nanosSince(countsFrom)));
     }

@@ -4,6 +4,7 @@ import io.coordination.time.Moment;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.function.Predicate;
 
 /** The local waiters for one resource, in the order in which they came. */
@@ -18,6 +19,18 @@ final class Waiters {
         long end = waiter.waitEnds();
         earliestEnd = queue.isEmpty() ? end : Math.min(earliestEnd, end);
         queue.add(waiter);
+    }
+
+    /** Reports once that a waiter waits. */
+    static void tell(Waiter waiter, Queue<Effect> effects) {
+        if (!waiter.told) {
+            waiter.told = true;
+            effects.add(new Effect.Waiting(waiter));
+        }
+    }
+
+    void tellAll(Queue<Effect> effects) {
+        queue.forEach(waiter -> tell(waiter, effects));
     }
 
     List<Waiter> takeThoseOutOfTime(Moment now) {

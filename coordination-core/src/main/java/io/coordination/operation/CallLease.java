@@ -53,7 +53,11 @@ final class CallLease {
         if (mine != null && mine.state() != LeaseState.LOST && mine.state() != LeaseState.RELEASED) {
             return mine;
         }
-        close();
+        if (mine != null) {
+            // Its own minimum hold would keep the rollback out
+            LockSets.closeWithoutHold(mine);
+            held = null;
+        }
         return acquire(lock.withOptions(this::withinRollbackTimeout));
     }
 

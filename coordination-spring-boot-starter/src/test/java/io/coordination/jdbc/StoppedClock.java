@@ -22,8 +22,11 @@ final class StoppedClock {
     private StoppedClock() {}
 
     static StoreUnderTest in(RealDatabase database) {
+        return in(database, newTable(database.dataSource()));
+    }
+
+    static StoreUnderTest in(RealDatabase database, LockTable table) {
         DataSource pool = database.dataSource();
-        LockTable table = newTable(pool);
         String clock = "clock_" + NUMBERS.incrementAndGet();
         JdbcTemplate jdbc = new JdbcTemplate(pool);
         jdbc.execute("create table " + clock + " (micros bigint not null)");
@@ -37,7 +40,7 @@ final class StoppedClock {
     }
 
     /** Connections on which statements use another expression for the present time. */
-    private static DataSource withTime(DataSource pool, String now) {
+    static DataSource withTime(DataSource pool, String now) {
         String usual = Dialect.of(new JdbcTemplate(pool)).now();
         return new DelegatingDataSource(pool) {
 

@@ -23,8 +23,11 @@ final class StoppedRedis {
     private StoppedRedis() {}
 
     static StoreUnderTest newStore() {
+        return newStore("test:" + NUMBERS.incrementAndGet());
+    }
+
+    static StoreUnderTest newStore(String prefix) {
         RedisConnectionFactory connections = RealRedis.connections();
-        String prefix = "test:" + NUMBERS.incrementAndGet();
         String clock = prefix + ":clock";
         StringRedisTemplate redis = new StringRedisTemplate(connections);
         RedisWakeUps wakeUps = new RedisWakeUps(connections, prefix, new ProcessId("test", 1));

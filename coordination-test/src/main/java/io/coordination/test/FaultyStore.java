@@ -7,6 +7,7 @@ import io.coordination.lock.ReleaseAnswer;
 import io.coordination.lock.RenewAnswer;
 import io.coordination.lock.Resource;
 import io.coordination.lock.Ticket;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -105,6 +106,11 @@ public final class FaultyStore implements LeaseStore {
         releases.incrementAndGet();
         FaultyStore.<ReleaseAnswer>inject(
                 onRelease, out -> target.release(resource, ticket, out), reply, new ReleaseAnswer.Unknown(cause()));
+    }
+
+    @Override
+    public Duration longestLease() {
+        return target.longestLease();
     }
 
     private static <A> void inject(

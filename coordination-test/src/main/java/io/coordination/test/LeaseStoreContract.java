@@ -6,6 +6,7 @@ import io.coordination.ProcessId;
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.Holder;
 import io.coordination.lock.LeaseRequest;
+import io.coordination.lock.LockOptions;
 import io.coordination.lock.ReleaseAnswer;
 import io.coordination.lock.RenewAnswer;
 import io.coordination.lock.Resource;
@@ -126,6 +127,37 @@ public abstract class LeaseStoreContract {
         assertThat(renew(seat, ticket, LEASE)).isInstanceOf(RenewAnswer.Renewed.class);
         under.pass(LEASE.dividedBy(2).plus(LEASE.dividedBy(4)));
         busy(acquire(seat, ticket(B), LEASE));
+    }
+
+    @Test
+    void aRenewalNeverShortensTheLease() {
+        Resource seat = Resource.of("seat", "not-shortened");
+        Ticket ticket = ticket(A);
+        granted(acquire(seat, ticket, LEASE));
+        assertThat(renew(seat, ticket, Duration.ofMillis(100))).isInstanceOf(RenewAnswer.Renewed.class);
+        under.pass(Duration.ofMillis(200).plus(under.slack()));
+        busy(acquire(seat, ticket(B), LEASE));
+    }
+
+    @Test
+    void aRenewalForAMinimumHoldLastsUntilItIsReleased() {
+        if (under.store().longestLease().compareTo(LockOptions.LONGEST) < 0) {
+            return;
+        }
+        Resource seat = Resource.of("seat", "minimum-hold");
+        Duration brief = Duration.ofMillis(100);
+        Ticket ticket = ticket(A);
+        Ticket next = ticket(B);
+        granted(acquire(seat, ticket, brief));
+        assertThat(renew(seat, ticket, LockOptions.LONGEST)).isInstanceOf(RenewAnswer.Renewed.class);
+        assertThat(renew(seat, ticket, brief)).isInstanceOf(RenewAnswer.Renewed.class);
+        under.pass(brief.multipliedBy(2).plus(under.slack()));
+        busy(acquire(seat, next, brief));
+
+        release(seat, ticket);
+        granted(acquire(seat, next, brief));
+        under.pass(brief.multipliedBy(2).plus(under.slack()));
+        granted(acquire(seat, ticket(A), LEASE));
     }
 
     @Test

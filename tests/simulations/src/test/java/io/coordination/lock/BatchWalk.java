@@ -316,7 +316,7 @@ final class BatchWalk {
             if (effects.stream()
                     .anyMatch(effect -> !before.contains(effect)
                             && effect instanceof Effect.Confirm confirm
-                            && confirm.isReleased())) {
+                            && confirm.isConfirmed())) {
                 count("confirmations");
                 require(
                         !records.get(release.resource()).owns(release.ticket()),

@@ -47,6 +47,7 @@ class HeldLeaseTests extends LockScript {
                         (lock, grant, now) ->
                                 lock.renewalAnswered(request(grant, now), new RenewAnswer.Renewed(now, false), now)),
                 Named.of("releaseAnswered", (lock, grant, now) -> lock.releaseAnswered(UNKNOWN_TICKET, RELEASED, now)),
+                Named.of("storeHold", (lock, grant, now) -> lock.storeHold(grant, LEASE, now)),
                 Named.of("released", (lock, grant, now) -> lock.released(grant, now)),
                 Named.of("woken", (lock, grant, now) -> lock.woken(now)),
                 Named.of("revoke", (lock, grant, now) -> lock.revoke(now)),
@@ -101,21 +102,6 @@ class HeldLeaseTests extends LockScript {
 
         assertThat(grant.state()).isEqualTo(LeaseState.RELEASED);
         theOnly(Effect.Release.class);
-    }
-
-    @Test
-    void aProcessThatEndsLeavesTheRestOfTheMinimumHoldToTheStore() {
-        Grant grant = hold(OPTIONS.withMinimumHold(LEASE.multipliedBy(3)), false);
-        lock.released(grant, now());
-        effects.clear();
-        millis += 1;
-
-        lock.shutDown(now());
-
-        assertThat(theOnly(Effect.Renew.class).request().lease())
-                .isEqualTo(LEASE.multipliedBy(3).minusMillis(1));
-        assertThat(all(Effect.Release.class)).isEmpty();
-        assertThat(lock.isIdle()).isTrue();
     }
 
     @Test

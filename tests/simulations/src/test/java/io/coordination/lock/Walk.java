@@ -49,6 +49,7 @@ final class Walk {
     private LocalRecord record;
     private long tick = 1_000;
     private final boolean hasFastPath;
+    private final boolean hasMinimumHolds;
     private long lastToken;
     private int incarnations;
     private boolean healed;
@@ -56,6 +57,7 @@ final class Walk {
     Walk(long seed, Map<String, Integer> counts, boolean traced) {
         this.random = new Random(seed);
         this.hasFastPath = seed % 3 == 2;
+        this.hasMinimumHolds = seed % 5 == 4;
         this.counts = counts;
         this.trace = traced ? new StringBuilder() : null;
         this.record = new LocalRecord();
@@ -251,6 +253,7 @@ final class Walk {
                         .withWaitAtMost(TICK.multipliedBy(random.nextInt(6) == 0 ? 0 : 10 + random.nextInt(200)))
                         .withRetryInterval(TICK.multipliedBy(3))
                         .withMaximumHold(TICK.multipliedBy(60 + random.nextInt(100)))
+                        .withMinimumHold(TICK.multipliedBy(hasMinimumHolds ? random.nextInt(3) * 30L : 0))
                         .withRenew(random.nextInt(4) > 0);
                 Waiter waiter = lock.want(options, holder, now());
                 log("%s wants with ticket %s, %s", this, waiter.ticket, options);
@@ -418,6 +421,9 @@ final class Walk {
             count("grants");
             lastToken = grant.token().value();
             held = grant;
+            if (hasMinimumHolds) {
+                lock.storeHold(grant, LockOptions.LONGEST, now());
+            }
         }
 
         private void ended(Grant grant) {

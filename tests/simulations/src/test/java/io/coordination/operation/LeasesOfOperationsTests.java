@@ -160,6 +160,21 @@ class LeasesOfOperationsTests {
     }
 
     @Test
+    void theMinimumHoldOfAnExpiredLeaseDoesNotKeepTheRollbackOut() throws Exception {
+        OperationHandle<String> handle = ops.submitAndEnter(Operation.of("pauses", context -> ops.waitForInterrupt())
+                .withLock(
+                        SEAT,
+                        OPTIONS.withRenew(false)
+                                .withMinimumHold(Duration.ofHours(1))
+                                .withWaitAtMost(Duration.ZERO))
+                .withRollback(undo -> ops.log.add("undone")));
+        time.advance(Duration.ofSeconds(5));
+        assertThatThrownBy(handle::await).isInstanceOf(LeaseLostException.class);
+        assertThat(report(handle).rollbackFailed()).isFalse();
+        assertThat(ops.log).containsExactly("undone");
+    }
+
+    @Test
     void aLeaseThatTheBodyGaveBackIsReplacedForTheRollback() throws Exception {
         OperationHandle<String> handle = ops.executor.submit(Operation.<String>of("gives back", context -> {
                     context.lease().orElseThrow().close();

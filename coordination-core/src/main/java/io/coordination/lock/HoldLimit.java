@@ -1,0 +1,43 @@
+package io.coordination.lock;
+
+import io.coordination.runtime.SanitizingLogger;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+
+/** Knows how much of a minimum hold the store keeps without its holder, and warns of a longer hold once for each lock name. Safe for any thread. */
+final class HoldLimit {
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.lock");
+
+    /** Names may contain ids, so further names get no warning. */
+    private static final int MAXIMUM_WARNINGS = 100;
+
+    private final Duration longestLease;
+    private final Set<String> warnedNames = ConcurrentHashMap.newKeySet();
+
+    HoldLimit(Duration longestLease) {
+        this.longestLease = longestLease;
+    }
+
+    /** See {@link LeaseStore#longestLease}. */
+    Duration longestRenewal(Grant grant) {
+        return longestLease.compareTo(LockOptions.LONGEST) < 0 ? grant.tenure.lease : LockOptions.LONGEST;
+    }
+
+    void warnIfExceeded(Grant grant, Duration minimumHold) {
+        String name = grant.waiter.requested.name();
+        if (minimumHold.compareTo(longestRenewal(grant)) > 0
+                && warnedNames.size() < MAXIMUM_WARNINGS
+                && warnedNames.add(name)) {
+            log.warn(
+                    "The lock {} has a minimum hold of {}, but the store keeps it for only {} after this instance has stopped or crashed."
+                            + " Another instance can then take the lock early. To prevent that, use a database or Redis as coordination.store,"
+                            + " or make both the lease and coordination.peers.grant at least as long as the hold.",
+                    name,
+                    minimumHold,
+                    longestRenewal(grant));
+        }
+    }
+}

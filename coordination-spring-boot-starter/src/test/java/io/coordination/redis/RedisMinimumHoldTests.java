@@ -1,0 +1,34 @@
+package io.coordination.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.spring.adapter.MinimumHoldCases;
+import io.coordination.test.StoreUnderTest;
+import io.coordination.time.Moment;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.springframework.data.redis.core.StringRedisTemplate;
+
+class RedisMinimumHoldTests extends MinimumHoldCases {
+
+    private final String prefix = "test:" + UUID.randomUUID();
+    private final String key = prefix + ":lock:10:newsletter:";
+    private final StringRedisTemplate redis = new StringRedisTemplate(RealRedis.connections());
+
+    @Override
+    protected StoreUnderTest newStore() {
+        return StoppedRedis.newStore(prefix);
+    }
+
+    @Override
+    protected void endHoldOfNewsletter() {
+        assertThat(redis.<String, String>opsForHash().get(key, "owner")).startsWith("box-a/");
+        redis.opsForHash().putAll(key, Map.of("owner", "", "until", "0"));
+    }
+
+    @Override
+    protected void assertNewsletterIsNotRemoved(Moment now) {
+        assertThat(redis.getExpire(key, TimeUnit.DAYS)).isGreaterThanOrEqualTo(365);
+    }
+}

@@ -1,0 +1,61 @@
+package io.coordination.lock;
+
+import io.coordination.test.FaultyStore;
+import io.coordination.test.FaultyStore.Fault;
+import io.coordination.test.VirtualTime;
+import java.time.Duration;
+
+/** Two instances on one store, in virtual time. The connection of the first can fail. */
+class HoldScript {
+
+    static final Resource JOB = Resource.named("job");
+    static final Resource REPORT = Resource.named("report");
+    static final Duration LEASE = Duration.ofSeconds(30);
+    static final Duration HOLD = Duration.ofHours(1);
+    static final LockOptions ONCE = LockOptions.defaults().withLease(LEASE).withWaitAtMost(Duration.ZERO);
+    static final LockOptions HOLDING = ONCE.withMinimumHold(HOLD);
+    static final LockOptions WAITING = ONCE.withWaitAtMost(Duration.ofDays(1));
+
+    final VirtualTime time = new VirtualTime();
+    final LocalLeaseStore store = new LocalLeaseStore(time);
+    final FaultyStore connection = new FaultyStore(store);
+    final DistributedLockManager here = builder("here", connection).build();
+    final DistributedLockManager there = builder("there", store).build();
+
+    final LockManagerBuilder builder(String nodeId, LeaseStore leases) {
+        return new LockManagerBuilder()
+                .nodeId(nodeId)
+                .store(leases)
+                .wakeUps(store)
+                .timeSource(time)
+                .scheduler(time)
+                .executor(Runnable::run);
+    }
+
+    final Lease take(LockOptions options) {
+        return here.acquireAsync(JOB, options).join();
+    }
+
+    final void setConnection(Fault fault) {
+        connection.onAcquire(fault);
+        connection.onRenew(fault);
+        connection.onRelease(fault);
+    }
+
+    /** Cuts the first instance off, and lets its ordinary leases expire. */
+    final void crash() {
+        setConnection(Fault.SILENT);
+        time.advance(LEASE.plusSeconds(1));
+    }
+
+    final boolean isFree() {
+        return isFree(there, JOB, ONCE);
+    }
+
+    static boolean isFree(DistributedLockManager locks, Resource resource, LockOptions options) {
+        return locks.acquireAsync(resource, options)
+                .thenApply(Lease::closeAndWait)
+                .exceptionally(refused -> false)
+                .join();
+    }
+}

@@ -1,0 +1,121 @@
+package io.coordination.lock;
+
+import io.coordination.Mutant;
+import io.coordination.Mutation;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Weakens each rule of a stored minimum hold. A script of {@link MinimumHoldTests} is the witness. */
+@Tag("mutations")
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class MinimumHoldMutationTests {
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("mutations")
+    void aWeakenedRuleIsNoticed(Mutation mutation, Consumer<MinimumHoldTests> witness) {
+        mutation.assertNoticedWithin(1, seed -> witness.accept(new MinimumHoldTests()));
+    }
+
+    static Stream<Arguments> mutations() {
+        return Stream.of(
+                mutation(
+                        "the hold is not written",
+                        Mutant.of(LeaseHandle.class, "!minimumHold.isZero()", "false"),
+                        MinimumHoldTests::aHoldOutlivesAHolderThatCrashesAtWork,
+                        "kept after a crash"),
+                mutation(
+                        "a call with several locks writes no hold",
+                        Mutant.of(LeaseHandle.class, "each instanceof LeaseHandle handle", "$0 && handle.isClosed()"),
+                        MinimumHoldTests::anAsynchronousCallWritesItsHoldsBeforeItsBodyRuns,
+                        "kept after a crash"),
+                mutation(
+                        "the hold is written before the call has all locks",
+                        Mutant.of(StripedLockManager.class, "lease -> {}", "lease -> lease.storeHold()"),
+                        MinimumHoldTests::aCallThatStillWaitsForItsSecondLockHasWrittenNoHold,
+                        "no work was done"),
+                mutation(
+                        "a refused grant keeps its hold",
+                        Mutant.of(
+                                GuardedLeases.class,
+                                "lease.closeUnused(); result.completeExceptionally",
+                                "lease.close(); result.completeExceptionally"),
+                        MinimumHoldTests::aGrantThatTheGuardRefusesHasNoHold,
+                        "no work was done"),
+                mutation(
+                        "a failed write is not repeated",
+                        Mutant.of(StoredHold.class, "/ 12", "* 12"),
+                        MinimumHoldTests::aFailedWriteIsReportedAndRepeated,
+                        "repeated"),
+                mutation(
+                        "closing does not wait for the hold",
+                        Mutant.of(MinimumHolds.class, "hold.requestedUntil() == 0", "true"),
+                        MinimumHoldTests::aFailedWriteIsReportedAndRepeated,
+                        "unconfirmed"),
+                mutation(
+                        "an expired lease is released",
+                        Mutant.of(MinimumHolds.class, "!hold.fitsInStore(now)", "true"),
+                        MinimumHoldTests::anExpiredLeaseIsNotReleased,
+                        "kept after the loss"),
+                mutation(
+                        "a hold renews the lease of its holder",
+                        Mutant.of(Renewals.class, "held.waiter.options.renew() && request", "request"),
+                        MinimumHoldTests::aHoldDoesNotRenewALeaseThatMustNotBeRenewed,
+                        "not renewed"),
+                mutation(
+                        "a longer hold is not written",
+                        Mutant.of(StoredHold.class, "end != until", "until == 0"),
+                        MinimumHoldTests::holdForLengthensTheStoredHold,
+                        "lengthened"),
+                mutation(
+                        "a lengthened lease is handed over",
+                        Mutant.of(Grant.class, "storedHold.requestedUntil() == 0", "true"),
+                        MinimumHoldTests::holdForShortensTheHoldAndTheNextHolderDoesNotInheritIt,
+                        "not inherited"),
+                mutation(
+                        "a revoked hold is kept",
+                        Mutant.of(ResourceLock.class, "reason != LeaseLoss.Reason.EXPIRED", "false"),
+                        MinimumHoldTests::aRevokedHoldIsReleasedAlsoAfterALongOutage,
+                        "released"),
+                mutation(
+                        "a release is repeated for one lease only",
+                        Mutant.of(Releases.class, "Math.max(now.nanos(), holdEnds)", "now.nanos()"),
+                        MinimumHoldTests::aRevokedHoldIsReleasedAlsoAfterALongOutage,
+                        "released"),
+                mutation(
+                        "later releases displace that of a hold",
+                        Mutant.of(Releases.class, "Collections.min", "Collections.max"),
+                        MinimumHoldTests::aRevokedHoldIsReleasedAlsoAfterALongOutage,
+                        "released"),
+                mutation(
+                        "a shutdown drops an unconfirmed hold",
+                        Mutant.of(MinimumHolds.class, "!hold.needsRenewals()", "true"),
+                        MinimumHoldTests::aShutdownWaitsOnlyForAnUnconfirmedHold,
+                        "waits for the hold"),
+                mutation(
+                        "the wall clock ends a hold",
+                        Mutant.of(MinimumHolds.class, "!hold.fitsInStore(now)", "$0 || hold.hasPassedByAnyClock(now)"),
+                        MinimumHoldTests::aWallClockThatJumpsAheadDoesNotEndTheHold,
+                        "the store decides"),
+                mutation(
+                        "a suspended machine prolongs its hold",
+                        Mutant.of(StoredHold.class, "now.nanosSince(since)", "now.nanos() - since.nanos()"),
+                        MinimumHoldTests::aWallClockThatJumpsAheadDoesNotEndTheHold,
+                        "the store is asked"),
+                mutation(
+                        "no store shortens a lease",
+                        Mutant.of(StoredHold.class, "confirmedUntil = 0;", ""),
+                        MinimumHoldTests::aStoreWhoseRenewalsShortenALeaseKeepsTheHoldAfterTheWork,
+                        "written again"));
+    }
+
+    /** @param assertion the description of the assertion that must fail */
+    private static Arguments mutation(
+            String rule, Mutant mutant, Consumer<MinimumHoldTests> witness, String assertion) {
+        return Arguments.of(new Mutation(rule, "\\[" + assertion + "].*", mutant), witness);
+    }
+}

@@ -1,0 +1,299 @@
+package io.coordination.lock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import io.coordination.test.FaultyStore.Fault;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** {@link MinimumHoldMutationTests} matches the descriptions of the assertions. */
+@Timeout(60)
+class MinimumHoldTests extends HoldScript {
+
+    @Test
+    void aHoldOutlivesAHolderThatCrashesAtWork() {
+        take(HOLDING);
+        CompletableFuture<Lease> waiter = there.acquireAsync(JOB, WAITING);
+        setConnection(Fault.SILENT);
+
+        time.advance(HOLD.minusMillis(1));
+        assertThat(waiter).as("kept after a crash").isNotDone();
+        time.advance(Duration.ofMillis(1));
+        assertThat(waiter).isCompleted();
+    }
+
+    @Test
+    void aLongHoldCostsOneCall() {
+        assertThat(take(HOLDING).closeAndWait()).isTrue();
+        CompletableFuture<Lease> next = here.acquireAsync(JOB, WAITING);
+
+        time.advance(HOLD.minusMinutes(10));
+
+        assertThat(connection.renewals()).isOne();
+        assertThat(next).isNotDone();
+        assertThat(here.status(JOB).map(LockStatus::held)).hasValueSatisfying(held -> {
+            assertThat(held.state()).isEqualTo(LeaseState.RELEASED);
+            assertThat(held.remaining()).isEqualTo(Duration.ofMinutes(10));
+        });
+        time.advance(Duration.ofMinutes(10));
+        assertThat(next).isCompleted();
+    }
+
+    @Test
+    void aHoldWithinTheLeaseCostsNoCall() {
+        assertThat(take(ONCE.withMinimumHold(Duration.ofSeconds(25))).closeAndWait())
+                .isTrue();
+
+        time.advance(Duration.ofSeconds(24));
+        assertThat(isFree()).isFalse();
+        time.advance(Duration.ofSeconds(1));
+
+        assertThat(isFree()).isTrue();
+        assertThat(connection.renewals()).isZero();
+    }
+
+    @Test
+    void reentryCostsNoCall() throws InterruptedException {
+        here.run(JOB, HOLDING, outer -> here.run(JOB, HOLDING, inner -> {}));
+
+        assertThat(connection.renewals()).isOne();
+    }
+
+    @Test
+    void aFailedWriteIsReportedAndRepeated() {
+        connection.onRenew(Fault.REQUEST_LOST);
+        Lease lease = take(HOLDING);
+        assertThat(lease.state()).isEqualTo(LeaseState.HELD);
+        assertThat(lease.closeAndWait()).as("unconfirmed").isFalse();
+
+        connection.onRenew(Fault.NONE);
+        time.advance(Duration.ofSeconds(3));
+        crash();
+
+        assertThat(isFree()).as("repeated").isFalse();
+        assertThat(lease.closeAndWait()).isTrue();
+    }
+
+    @Test
+    void aSilentStoreConfirmsNoHold() {
+        connection.onRenew(Fault.SILENT);
+
+        assertThat(take(HOLDING).closeAndWait()).as("unconfirmed").isFalse();
+    }
+
+    @Test
+    void aGrantThatTheGuardRefusesHasNoHold() {
+        DistributedLockManager guarded =
+                builder("guarded", connection).guard(new Refusing()).build();
+
+        assertThat(guarded.acquireAsync(JOB, HOLDING)).isCompletedExceptionally();
+        assertThat(isFree()).as("no work was done").isTrue();
+        assertThatIllegalStateException().isThrownBy(() -> guarded.acquire(JOB, HOLDING));
+        assertThat(isFree()).isTrue();
+    }
+
+    @Test
+    void anExpiredLeaseIsNotReleased() {
+        Lease lease = take(HOLDING);
+        connection.onRenew(Fault.REQUEST_LOST);
+
+        time.advance(LEASE);
+        assertThat(lease.state()).as("the holder relies on its lease only").isEqualTo(LeaseState.LOST);
+        assertThat(lease.closeAndWait()).isTrue();
+
+        assertThat(lease.state()).isEqualTo(LeaseState.LOST);
+        assertThat(isFree()).as("kept after the loss").isFalse();
+        assertThat(here.status(JOB).map(LockStatus::held).map(LockStatus.Held::state))
+                .contains(LeaseState.RELEASED);
+        time.advance(HOLD.minus(LEASE));
+        assertThat(isFree()).isTrue();
+        assertThat(here.whenIdle()).isDone();
+    }
+
+    @Test
+    void aHoldDoesNotRenewALeaseThatMustNotBeRenewed() {
+        Lease lease = take(ONCE.withRenew(false));
+        time.advance(Duration.ofSeconds(10));
+        lease.holdFor(LEASE, HOLD);
+
+        time.advance(Duration.ofSeconds(20));
+
+        assertThat(lease.state()).as("not renewed").isEqualTo(LeaseState.LOST);
+        assertThat(isFree()).isFalse();
+    }
+
+    @Test
+    void holdForLengthensTheStoredHold() {
+        Lease lease = take(HOLDING);
+        lease.holdFor(HOLD.multipliedBy(2), HOLD);
+        crash();
+
+        time.advance(HOLD);
+
+        assertThat(isFree()).as("lengthened").isFalse();
+    }
+
+    @Test
+    void holdForShortensTheHoldAndTheNextHolderDoesNotInheritIt() {
+        Lease lease = take(HOLDING);
+        CompletableFuture<Lease> next = here.acquireAsync(JOB, WAITING);
+        lease.holdFor(Duration.ZERO, HOLD);
+
+        lease.close();
+        assertThat(next).isCompleted();
+        crash();
+
+        assertThat(isFree()).as("not inherited").isTrue();
+    }
+
+    @Test
+    void aHandOverWritesTheHoldOfTheNextHolder() {
+        Lease first = take(ONCE);
+        CompletableFuture<Lease> next = here.acquireAsync(JOB, WAITING.withMinimumHold(HOLD));
+
+        first.close();
+        assertThat(next).isCompleted();
+        assertThat(connection.acquisitions()).isOne();
+        crash();
+
+        assertThat(isFree()).isFalse();
+    }
+
+    @Test
+    void aRevokedHoldIsReleasedAlsoAfterALongOutage() {
+        take(HOLDING).close();
+        CompletableFuture<Lease> waiter = there.acquireAsync(JOB, WAITING);
+        setConnection(Fault.REQUEST_LOST);
+        assertThat(here.revoke(JOB)).isPresent();
+        // Each failed attempt leaves another release to repeat
+        for (int i = 0; i < 20; i++) {
+            assertThat(isFree(here, JOB, ONCE)).isFalse();
+        }
+        time.advance(LEASE.multipliedBy(10));
+
+        setConnection(Fault.NONE);
+        time.advance(Duration.ofSeconds(3));
+
+        assertThat(waiter).as("released").isCompleted();
+    }
+
+    @Test
+    void aCallThatStillWaitsForItsSecondLockHasWrittenNoHold() {
+        there.acquireAsync(REPORT, ONCE).join();
+        CompletableFuture<Lease> both =
+                here.acquireAllAsync(LockSet.of(List.of(JOB, REPORT), WAITING.withMinimumHold(HOLD)));
+        assertThat(both).isNotDone();
+        assertThat(isFree()).isFalse();
+
+        crash();
+
+        assertThat(isFree()).as("no work was done").isTrue();
+    }
+
+    @Test
+    void anAsynchronousCallWritesItsHoldsBeforeItsBodyRuns() {
+        CompletableFuture<Boolean> unused = here.callAllAsync(LockSet.of(List.of(JOB, REPORT), HOLDING), lease -> {
+            setConnection(Fault.SILENT);
+            return new CompletableFuture<>();
+        });
+
+        crash();
+
+        assertThat(isFree()).as("kept after a crash").isFalse();
+        assertThat(isFree(there, REPORT, ONCE)).isFalse();
+    }
+
+    @Test
+    void aPermitWhoseHoldWasEndedInTheStoreCanBeTakenAgain() {
+        LockOptions two = HOLDING.withPermits(2);
+        for (Lease lease : List.of(take(two), take(two))) {
+            lease.close();
+            store.release(lease.resource(), ((LeaseHandle) lease).grant().tenure.ticket, answer -> {});
+        }
+
+        assertThat(here.acquireAsync(JOB, two)).isCompleted();
+    }
+
+    @Test
+    void aShutdownWaitsOnlyForAnUnconfirmedHold() {
+        take(HOLDING).close();
+        connection.onRenew(Fault.REQUEST_LOST);
+        here.acquireAsync(REPORT, HOLDING).join().close();
+
+        CompletableFuture<?> idle = here.shutDown();
+        assertThat(idle).as("waits for the hold").isNotDone();
+        connection.onRenew(Fault.NONE);
+        time.advance(Duration.ofSeconds(3));
+
+        assertThat(idle).isDone();
+        crash();
+        assertThat(isFree()).isFalse();
+        assertThat(isFree(there, REPORT, ONCE)).isFalse();
+    }
+
+    @Test
+    void aWallClockThatJumpsAheadDoesNotEndTheHold() {
+        take(HOLDING).close();
+
+        time.stepWallClock(HOLD.multipliedBy(2));
+
+        assertThat(isFree(here, JOB, ONCE)).as("the store decides").isFalse();
+        assertThat(connection.acquisitions()).as("the store is asked").isEqualTo(2);
+    }
+
+    @Test
+    void aStoreWhoseRenewalsShortenALeaseKeepsTheHoldAfterTheWork() {
+        LastRenewal shortening = new LastRenewal();
+        Lease lease =
+                builder("old", shortening).build().acquireAsync(JOB, HOLDING).join();
+        time.advance(Duration.ofMinutes(1));
+
+        lease.close();
+
+        assertThat(shortening.length).as("written again").isEqualTo(HOLD.minusMinutes(1));
+    }
+
+    private static final class Refusing implements LeaseGuard {
+
+        @Override
+        public boolean guards(String name) {
+            return true;
+        }
+
+        @Override
+        public CompletableFuture<?> check(List<Lease> leases) {
+            return CompletableFuture.failedFuture(new IllegalStateException("refused"));
+        }
+
+        @Override
+        public Runnable waits(Consumer<String> refuse) {
+            return () -> {};
+        }
+    }
+
+    private final class LastRenewal implements LeaseStore {
+
+        Duration length = Duration.ZERO;
+
+        @Override
+        public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
+            store.acquire(request, reply);
+        }
+
+        @Override
+        public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
+            length = request.lease();
+            store.renew(request, reply);
+        }
+
+        @Override
+        public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
+            store.release(resource, ticket, reply);
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package io.coordination.lock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.coordination.Mutant;
+import io.coordination.Mutation;
+import io.coordination.test.FaultyStore;
+import io.coordination.test.FaultyStore.Fault;
+import io.coordination.test.SimulatedPeers;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
+
+/** Voters keep a lease for its own length, and at most for their grant. */
+@Timeout(60)
+class MinimumHoldWithVotersTests {
+
+    private static final Resource JOB = Resource.named("job");
+    private static final LockOptions DEFAULTS = LockOptions.defaults();
+    private static final LockOptions LONG_HOLD = DEFAULTS.withMinimumHold(Duration.ofMinutes(5));
+
+    private final SimulatedPeers voters = new SimulatedPeers(Duration.ofSeconds(10));
+    private final FaultyStore connection = new FaultyStore(voters);
+    private final DistributedLockManager here = manager("here", connection);
+    private final DistributedLockManager there = manager("there", voters);
+
+    @Test
+    void aLongHoldLastsWhileItsHolderLives() {
+        assertThat(here.acquireAsync(JOB, LONG_HOLD).join().closeAndWait()).isTrue();
+
+        assertThat(secondsUntilFree()).as("seconds").isEqualTo(300);
+    }
+
+    @Tag("mutations")
+    @Test
+    void aManagerThatTrustsVotersWithALongHoldIsNoticed() {
+        new Mutation(
+                        "voters keep any hold",
+                        "\\[seconds].*",
+                        Mutant.of(HoldLimit.class, "? grant.tenure.lease", "? LockOptions.LONGEST"))
+                .assertNoticedWithin(1, seed -> aLongHoldLastsWhileItsHolderLives());
+    }
+
+    @ParameterizedTest(name = "lease {0} s, hold {1} s: {2} s")
+    @CsvSource({"30, 8, 10", "30, 300, 10", "4, 8, 4"})
+    void afterACrashTheLockIsKeptForOneLease(int lease, int hold, int kept) {
+        LockOptions options = DEFAULTS.withLease(Duration.ofSeconds(lease)).withMinimumHold(Duration.ofSeconds(hold));
+        here.acquireAsync(JOB, options).join().close();
+
+        connection.onRenew(Fault.SILENT);
+        connection.onRelease(Fault.SILENT);
+
+        assertThat(secondsUntilFree()).isEqualTo(kept);
+    }
+
+    @Test
+    void afterAShutdownTheLockIsKeptForOneLease() {
+        here.acquireAsync(JOB, LONG_HOLD).join().close();
+        voters.pass(Duration.ofSeconds(62));
+
+        assertThat(here.shutDown()).isDone();
+
+        assertThat(secondsUntilFree()).isEqualTo(10);
+    }
+
+    @Test
+    void aHoldThatVotersCannotKeepIsWarnedOfOnceForEachName() {
+        Logger logger = (Logger) LoggerFactory.getLogger("io.coordination.lock");
+        Level before = logger.getLevel();
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        logger.setLevel(Level.WARN);
+        logger.addAppender(lines);
+        try {
+            here.acquireAsync(Resource.of("billing", "1"), LONG_HOLD).join();
+            here.acquireAsync(Resource.of("billing", "2"), LONG_HOLD).join();
+            here.acquireAsync(Resource.named("brief"), DEFAULTS.withMinimumHold(Duration.ofSeconds(10)))
+                    .join();
+            here.acquireAsync(JOB, DEFAULTS).join().holdFor(Duration.ofMinutes(1), Duration.ofMinutes(1));
+        } finally {
+            logger.detachAppender(lines);
+            logger.setLevel(before);
+        }
+
+        assertThat(lines.list)
+                .map(ILoggingEvent::getFormattedMessage)
+                .filteredOn(line -> line.contains("has a minimum hold"))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("billing", "PT5M", "PT10S", "coordination.peers.grant"),
+                        line -> assertThat(line).contains("job", "PT1M"));
+    }
+
+    /** Voters keep a lease 2 % longer than its holder, which the rounding hides. */
+    private long secondsUntilFree() {
+        long start = voters.time().nanos();
+        CompletableFuture<Long> served = there.acquireAsync(JOB, DEFAULTS.withWaitAtMost(Duration.ofMinutes(6)))
+                .thenApply(lease -> voters.time().nanos() - start);
+        voters.pass(Duration.ofMinutes(6));
+        return Duration.ofNanos(served.join()).toSeconds();
+    }
+
+    private DistributedLockManager manager(String nodeId, LeaseStore store) {
+        return new LockManagerBuilder()
+                .nodeId(nodeId)
+                .store(store)
+                .wakeUps(voters)
+                .timeSource(voters.time())
+                .scheduler(voters.scheduler())
+                .executor(Runnable::run)
+                .build();
+    }
+}
