@@ -1,0 +1,90 @@
+package io.coordination.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coordination.jdbc.JdbcJobStore.UnusableTableException;
+import io.coordination.job.JobStore;
+import io.coordination.job.JobStore.Change;
+import io.coordination.job.JobStore.Row;
+import io.coordination.spring.job.JobStoreContract;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+@ParameterizedClass
+@EnumSource(RealDatabase.class)
+class JdbcJobStoreContractTests extends JobStoreContract {
+
+    private static final List<String> JOB = List.of("invoices");
+
+    private final DataSource pool;
+
+    JdbcJobStoreContractTests(RealDatabase database) {
+        pool = database.dataSource();
+        create("jobs_of_the_contract");
+    }
+
+    @Override
+    protected JobStore store() {
+        return store("jobs_of_the_contract", "");
+    }
+
+    private JobStore store(String table, String application) {
+        return new JdbcJobStore(pool, new JobTable(table, application), Duration.ofMinutes(1));
+    }
+
+    private void create(String table) {
+        RealDatabase.run(pool, JobTable.SCRIPT, sql -> sql.replace(JobTable.DEFAULT_NAME, table));
+    }
+
+    private static List<Change> first(String state) {
+        return List.of(new Change(JOB.get(0), 0, new Row(1, state), state + "\n"));
+    }
+
+    @Test
+    void applicationsInOneTableHaveTheirOwnJobs() {
+        create("jobs_of_two");
+        for (String application : List.of("shop", "bank's")) {
+            assertThat(store("jobs_of_two", application).replace(first(application)))
+                    .hasSize(1);
+        }
+        assertThat(store("jobs_of_two", "shop").read(JOB).rows()).isEqualTo(Map.of("invoices", new Row(1, "shop")));
+        assertThat(store("jobs_of_two", "bank's").histories(JOB)).isEqualTo(Map.of("invoices", "bank's\n"));
+        assertThat(new JdbcTemplate(pool).queryForList("select job_name from jobs_of_two", String.class))
+                .containsExactly("invoices", "invoices");
+    }
+
+    @Test
+    void eachCallNamesTheScriptWhileTheTableIsMissing() {
+        JobStore store = store("late_jobs", "");
+        assertUnusable(store);
+        create("late_jobs");
+        assertThat(store.replace(first("first"))).hasSize(1);
+        new JdbcTemplate(pool).execute("drop table late_jobs");
+        assertUnusable(store);
+    }
+
+    private static void assertUnusable(JobStore store) {
+        List<Runnable> calls =
+                List.of(() -> store.read(JOB), () -> store.histories(JOB), () -> store.replace(first("first")));
+        calls.forEach(call -> assertThatThrownBy(call::run)
+                .isInstanceOf(UnusableTableException.class)
+                .hasMessageContainingAll("late_jobs", JobTable.SCRIPT));
+    }
+
+    @Test
+    void aChangeOutlivesTheRollbackOfTheCallersTransaction() {
+        List<String> job = List.of(UUID.randomUUID().toString());
+        JobStore store = store();
+        Place.IN_ONE_THAT_IS_ROLLED_BACK.call(
+                () -> store.replace(List.of(new Change(job.get(0), 0, new Row(1, "state"), ""))), pool, pool);
+        assertThat(store.read(job).rows()).hasSize(1);
+    }
+}
