@@ -1,0 +1,256 @@
+package io.coordination.spring.job;
+
+import io.coordination.annotation.SchedulerLock;
+import io.coordination.job.JobRun;
+import io.coordination.job.JobStatus;
+import io.coordination.job.JobTick;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.Resource;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.scheduling.annotation.Scheduled;
+import static io.coordination.spring.job.JobInstances.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.tuple;
+/** Direct calls, runs on request, busy locks, and the record of all that. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class JobCallTests {
+
+    @AutoClose
+    private final JobInstances instances = new JobInstances();
+
+    private final Runs runs = instances.runs;
+    private final JobInstance instance =
+            instances.start("LOCAL", List.of(Jobs.class), "spring.task.scheduling.pool.size=8");
+    private final Jobs bean = instance.bean(Jobs.class);
+
+    static class Jobs extends Recording {
+
+        @Autowired
+        ObjectProvider<Jobs> self;
+
+        @Scheduled(cron = NEVER)
+        @SchedulerLock(name = "direct")
+        public void direct() {
+            recorder.record("direct");
+        }
+
+        @Scheduled(cron = NEVER)
+        @SchedulerLock(name = "running")
+        public void running() throws Exception {
+            recorder.recordAndWait("running");
+        }
+
+        @Scheduled(cron = NEVER)
+        @SchedulerLock(name = "outer")
+        public void outer() {
+            if (recorder.record("outer") == 1) {
+                self.getObject().outer();
+                self.getObject().inner();
+                recorder.record("outer");
+            }
+        }
+
+        @Scheduled(cron = NEVER)
+        @SchedulerLock(name = "inner")
+        public void inner() {
+            recorder.record("inner");
+        }
+
+        @SchedulerLock(name = "billing", key = "#tenant", minimumHold = "23h")
+        public void bill(String tenant) {
+            recorder.record("bill " + tenant);
+        }
+
+        @Scheduled(cron = NEVER)
+        @SchedulerLock(name = "flaky")
+        public void flaky() throws IOException {
+            switch (recorder.record("flaky")) {
+                case 1 -> throw new IllegalStateException("flaky");
+                case 2 -> throw new IOException("flaky");
+                case 3 -> throw new AssertionError("flaky");
+                default -> {}
+            }
+        }
+
+        @Scheduled(fixedRate = 20)
+        @SchedulerLock(name = "frequent", retriesAfterCrash = 3)
+        public void frequent() {
+            recorder.record("frequent");
+            throw new UnsupportedOperationException();
+        }
+
+        @Scheduled(cron = EACH_SECOND)
+        @SchedulerLock(name = "held", minimumHold = "1h")
+        public void held() {
+            recorder.record("held");
+        }
+
+        @Scheduled(cron = EACH_SECOND)
+        @SchedulerLock(name = "busyCron")
+        public void busyCron() {
+            recorder.record("busyCron");
+        }
+
+        @Scheduled(fixedRate = 100)
+        @SchedulerLock(name = "busyRate")
+        public void busyRate() {
+            recorder.record("busyRate");
+        }
+
+        @Scheduled(cron = EACH_SECOND)
+        @SchedulerLock(name = "long")
+        public void longRun() throws Exception {
+            recorder.recordAndWait("long");
+        }
+
+        @Scheduled(cron = EACH_SECOND)
+        @SchedulerLock(name = "longWithCatchUp", catchUp = 1_000)
+        public void longRunWithCatchUp() throws Exception {
+            recorder.recordAndWait("longWithCatchUp");
+        }
+    }
+
+    @Test
+    void aDirectCallIsNoTick() {
+        bean.direct();
+        bean.direct();
+        assertThat(runs.of("direct")).extracting(Runs.Run::tick).containsExactly(null, null);
+        assertThat(instance.history("direct")).isEmpty();
+        assertThat(instance.status("direct").lastSuccess()).isNull();
+    }
+
+    @Test
+    void duringARunADirectCallIsSkippedAndRequestsShareTheNextRun() throws Exception {
+        instance.jobs().runNow("running");
+        runs.await("running", 1);
+        bean.running();
+        instance.jobs().runNow("running");
+        instance.jobs().runNow("running");
+        assertThat(runs.of("running")).hasSize(1);
+
+        runs.release("running");
+        instance.awaitHistory("running", 2);
+        runs.awaitMore("frequent", 3);
+        assertThat(instance.history("running"))
+                .extracting(run -> run.tick().cause(), JobRun::outcome)
+                .containsExactly(
+                        tuple(JobTick.Cause.MANUAL, JobRun.Outcome.SUCCEEDED),
+                        tuple(JobTick.Cause.MANUAL, JobRun.Outcome.SUCCEEDED));
+    }
+
+    @Test
+    void aJobThatCallsItselfAndAnotherJobIsOneRun() {
+        JobRun run = instance.runNow("outer");
+        assertThat(run.outcome()).isEqualTo(JobRun.Outcome.SUCCEEDED);
+        assertThat(runs.of("outer")).last().extracting(Runs.Run::tick).isEqualTo(run.tick());
+        assertThat(instance.history("outer")).hasSize(1);
+        assertThat(runs.of("inner")).hasSize(1);
+        assertThat(instance.history("inner")).isEmpty();
+    }
+
+    @Test
+    void eachKeyHasItsOwnMinimumHold() {
+        List<String> tenants = List.of("north", "south", "east");
+        tenants.forEach(bean::bill);
+        tenants.forEach(bean::bill);
+        assertThat(tenants).allSatisfy(tenant -> assertThat(runs.of("bill " + tenant)).hasSize(1));
+    }
+
+    @Test
+    void aRequestForAnUnknownJobIsRefused() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> instance.jobs().runNow("billing"))
+                .withMessageContaining("billing");
+    }
+
+    @Test
+    void exceptionsReachTheErrorHandlerAndTheHistory() {
+        for (Class<?> type : List.of(IllegalStateException.class, IOException.class, AssertionError.class)) {
+            assertThat(instance.status("flaky").keepsFailing()).isFalse();
+            assertThat(instance.runNow("flaky"))
+                    .extracting(JobRun::outcome, JobRun::failure)
+                    .containsExactly(JobRun.Outcome.FAILED, type.getName());
+            eventually(() -> assertThat(runs.errors)
+                    .map(NestedExceptionUtils::getMostSpecificCause)
+                    .anyMatch(type::isInstance));
+        }
+        assertThat(instance.status("flaky").keepsFailing()).isTrue();
+
+        JobRun success = instance.runNow("flaky");
+        assertThat(instance.status("flaky"))
+                .extracting(JobStatus::failures, JobStatus::lastSuccess)
+                .containsExactly(0, success.startedAt().plus(success.duration()));
+    }
+
+    @Test
+    void theHistoryHasTheLast20RunsAndAnExceptionIsNotRetried() {
+        runs.await("frequent", 25);
+        List<JobRun> history = instance.history("frequent");
+        assertThat(history).hasSize(20).allMatch(run -> run.tick().attempt() == 1);
+        List<Instant> ticks = history.stream().map(run -> run.tick().time()).toList();
+        assertThat(runs.ticks("frequent")).doesNotHaveDuplicates().containsSequence(ticks);
+        assertThat(ticks).doesNotContain(runs.ticks("frequent").get(0));
+    }
+
+    @Test
+    void aMinimumHoldSkipsTicksAndRequests() {
+        instance.awaitHistory("held", 2);
+        assertThat(instance.runNow("held").outcome()).isEqualTo(JobRun.Outcome.SKIPPED);
+        assertThat(instance.history("held"))
+                .extracting(JobRun::outcome)
+                .containsExactly(JobRun.Outcome.SUCCEEDED, JobRun.Outcome.SKIPPED, JobRun.Outcome.SKIPPED);
+        assertThat(runs.of("held")).hasSize(1);
+    }
+
+    @Test
+    void aBusyLockSkipsACronTickAndDelaysAPeriod() throws InterruptedException {
+        DistributedLockManager locks = instance.bean(DistributedLockManager.class);
+        Lease rate = locks.acquire(Resource.named("busyRate"));
+        Lease cron = locks.acquire(Resource.named("busyCron"));
+        int before = runs.of("busyRate").size();
+        eventually(() -> assertThat(instance.history("busyCron")).anyMatch(JobCallTests::isSkipped));
+        assertThat(runs.of("busyRate")).hasSize(before);
+        rate.close();
+        cron.close();
+
+        runs.awaitMore("busyRate", 1);
+        runs.awaitMore("busyCron", 1);
+        assertThat(instance.history("busyRate")).noneMatch(JobCallTests::isSkipped);
+        assertThat(instance.history("busyCron"))
+                .filteredOn(JobCallTests::isSkipped)
+                .noneMatch(run -> runs.ticks("busyCron").contains(run.tick().time()));
+    }
+
+    private static boolean isSkipped(JobRun run) {
+        return run.outcome() == JobRun.Outcome.SKIPPED;
+    }
+
+    @Test
+    void cronTicksDuringALongRunAreSkippedUnlessTheyAreMadeUp() {
+        List<String> jobs = List.of("long", "longWithCatchUp");
+        for (String job : jobs) {
+            runs.await(job, 1);
+            eventually(() -> assertThat(instance.status(job).running().duration()).isGreaterThan(Duration.ofMillis(2_100)));
+        }
+        jobs.forEach(runs::release);
+        runs.await("long", 2);
+        runs.await("longWithCatchUp", 3);
+
+        List<Instant> skipping = runs.ticks("long");
+        assertThat(skipping.get(1)).isAfter(skipping.get(0).plusSeconds(2));
+        Instant first = runs.ticks("longWithCatchUp").get(0);
+        assertThat(runs.ticks("longWithCatchUp")).startsWith(first, first.plusSeconds(1), first.plusSeconds(2));
+        assertThat(runs.of("longWithCatchUp").get(1).tick().cause()).isEqualTo(JobTick.Cause.CATCH_UP);
+    }
+}

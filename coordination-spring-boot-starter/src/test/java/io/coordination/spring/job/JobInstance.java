@@ -1,0 +1,55 @@
+package io.coordination.spring.job;
+
+import io.coordination.job.JobRun;
+import io.coordination.job.JobStatus;
+import io.coordination.job.ScheduledJobs;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.springframework.context.ConfigurableApplicationContext;
+import static io.coordination.spring.job.JobInstances.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+/** One running instance of an application with jobs. */
+record JobInstance(String node, ConfigurableApplicationContext context) {
+
+    <T> T bean(Class<T> type) {
+        return context.getBean(type);
+    }
+
+    ScheduledJobs jobs() {
+        return bean(ScheduledJobs.class);
+    }
+
+    /** Reads the store. */
+    JobStatus status(String job) {
+        return jobs().statuses().stream()
+                .filter(status -> status.name().equals(job))
+                .findAny()
+                .orElseThrow(() -> new AssertionError(job + " is not among " + jobs().names()));
+    }
+
+    /** Returns the stored runs, the oldest first. */
+    List<JobRun> history(String job) {
+        Map<String, List<JobRun>> histories = jobs().histories();
+        assertThat(histories.keySet()).contains(job);
+        List<JobRun> history = new ArrayList<>(histories.getOrDefault(job, List.of()));
+        Collections.reverse(history);
+        return history;
+    }
+
+    List<JobRun> awaitHistory(String job, int size) {
+        assertThat(jobs().names()).contains(job);
+        eventually(() -> assertThat(history(job)).as(job).hasSizeGreaterThanOrEqualTo(size));
+        return history(job);
+    }
+
+    /** Runs a job that has no other runs meanwhile, and returns the stored run. */
+    JobRun runNow(String job) {
+        List<JobRun> before = history(job);
+        jobs().runNow(job);
+        eventually(() -> assertThat(history(job)).as(job).isNotEqualTo(before));
+        List<JobRun> after = history(job);
+        return after.get(after.size() - 1);
+    }
+}

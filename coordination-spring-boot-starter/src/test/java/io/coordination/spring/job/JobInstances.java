@@ -1,0 +1,143 @@
+package io.coordination.spring.job;
+
+import io.coordination.jdbc.JobDatabases;
+import io.coordination.redis.RealRedis;
+import io.coordination.spring.autoconfigure.AnnotatedMethodsAutoConfiguration;
+import io.coordination.spring.autoconfigure.CoordinationAutoConfiguration;
+import io.coordination.spring.autoconfigure.JdbcLocksAutoConfiguration;
+import io.coordination.spring.autoconfigure.JobsAutoConfiguration;
+import io.coordination.spring.autoconfigure.RedisLocksAutoConfiguration;
+import io.coordination.test.network.Wire;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
+import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.task.ThreadPoolTaskSchedulerCustomizer;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.boot.Banner;
+
+/** Instances of one application with jobs. They have only the auto-configuration that jobs need, so that they start quickly. */
+final class JobInstances implements AutoCloseable {
+
+    /** The calls of jobs on all instances. */
+    final Runs runs = new Runs();
+
+    private final String application = "shop-" + UUID.randomUUID();
+    private final List<ConfigurableApplicationContext> started = new ArrayList<>();
+    private final List<Wire> wires = new ArrayList<>();
+
+    /** Starts an instance with the store LOCAL, H2, POSTGRESQL, MARIADB or REDIS. Its node id is the next letter. */
+    JobInstance start(String store, List<Class<?>> beans, String... properties) {
+        String node = String.valueOf((char) ('a' + started.size()));
+        SpringApplicationBuilder builder = new SpringApplicationBuilder(beans.toArray(Class<?>[]::new))
+                .sources(Scheduling.class)
+                .web(WebApplicationType.NONE)
+                .bannerMode(Banner.Mode.OFF)
+                .logStartupInfo(false)
+                .properties(
+                        "spring.application.name=" + application,
+                        "coordination.node-id=" + node,
+                        "coordination.jdbc.initialize-schema=always",
+                        "spring.task.scheduling.pool.size=4")
+                .initializers(context -> context.getBeanFactory().registerSingleton("runs", runs));
+        switch (store) {
+            case "LOCAL" -> builder.properties("coordination.store=local");
+            case "REDIS" ->
+                builder.sources(Redis.class)
+                        .properties(
+                                "coordination.store=redis",
+                                "redis.port=" + RealRedis.connections().getPort());
+            default ->
+                builder.sources(Database.class)
+                        .properties("coordination.store=jdbc", "spring.datasource.url=" + JobDatabases.url(store));
+        }
+        ConfigurableApplicationContext context = builder.properties(properties).run();
+        started.add(context);
+        return new JobInstance(node, context);
+    }
+
+    /** Returns a wire to a server on this machine, which is closed after the instances. */
+    Wire wireTo(int port) {
+        Wire wire = new Wire(0, port);
+        wires.add(wire);
+        return wire;
+    }
+
+    static void eventually(ThrowingRunnable assertion) {
+        Awaitility.await()
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(20))
+                .atMost(Duration.ofSeconds(Long.getLong("patience", 60)))
+                .untilAsserted(assertion);
+    }
+
+    @Override
+    public void close() {
+        runs.releaseAll();
+        wires.forEach(Wire::heal);
+        started.forEach(ConfigurableApplicationContext::close);
+        wires.forEach(Wire::close);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableScheduling
+    @Import(Recorder.class)
+    @ImportAutoConfiguration({
+        AopAutoConfiguration.class,
+        TaskSchedulingAutoConfiguration.class,
+        CoordinationAutoConfiguration.class,
+        AnnotatedMethodsAutoConfiguration.class,
+        JobsAutoConfiguration.class
+    })
+    static class Scheduling {
+
+        @Bean
+        ThreadPoolTaskSchedulerCustomizer clockAndErrors(Environment environment, Runs runs) {
+            Duration skew = environment.getProperty("clock.skew", Duration.class, Duration.ZERO);
+            String date = environment.getProperty("clock.date");
+            Duration offset = date == null ? skew : Duration.between(Instant.now(), Instant.parse(date));
+            return scheduler -> {
+                scheduler.setClock(Clock.offset(Clock.systemUTC(), offset));
+                scheduler.setErrorHandler(runs.errors::add);
+            };
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ImportAutoConfiguration({DataSourceAutoConfiguration.class, JdbcLocksAutoConfiguration.class})
+    static class Database {}
+
+    @Configuration(proxyBeanMethods = false)
+    @ImportAutoConfiguration(RedisLocksAutoConfiguration.class)
+    static class Redis {
+
+        @Bean
+        LettuceConnectionFactory redis(@Value("${redis.port}") int port) {
+            return new LettuceConnectionFactory("localhost", port);
+        }
+    }
+
+    /** Gives an instance all auto-configuration, as the application of a user has it. */
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class Complete {}
+}

@@ -1,0 +1,190 @@
+package io.coordination.spring.job;
+
+import io.coordination.annotation.LeaderOnly;
+import io.coordination.annotation.SchedulerLock;
+import io.coordination.job.JobRun;
+import io.coordination.job.JobTick;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
+import org.springframework.scheduling.annotation.Scheduled;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+/** Runs that meet a shutdown, a pause or their maximum hold. */
+class JobLifecycleTests {
+
+    @AutoClose
+    private final JobInstances instances = new JobInstances();
+
+    private final Runs runs = instances.runs;
+
+    @EnableAsync
+    @ImportAutoConfiguration(TaskExecutionAutoConfiguration.class)
+    static class UnderWay extends Recording {
+
+        @Scheduled(fixedRateString = "1d")
+        @SchedulerLock(name = "succeeding", retriesAfterCrash = 1)
+        public void succeeding() throws Exception {
+            recorder.recordAndWait("succeeding");
+        }
+
+        @Async
+        @Scheduled(fixedRateString = "1d")
+        @SchedulerLock(name = "async", retriesAfterCrash = 1)
+        public void async() throws Exception {
+            recorder.recordAndWait("async");
+        }
+
+        @Scheduled(fixedRateString = "1d")
+        @SchedulerLock(name = "retried", retriesAfterCrash = 1)
+        public void retried() throws Exception {
+            failAtFirst("retried");
+        }
+
+        @Scheduled(fixedRateString = "1d")
+        @SchedulerLock(name = "lost")
+        public void lost() throws Exception {
+            failAtFirst("lost");
+        }
+
+        private void failAtFirst(String job) throws Exception {
+            recorder.recordAndWait(job);
+            if (runs.of(job).size() == 1) {
+                throw new IllegalStateException("A resource of the job is closed.");
+            }
+        }
+    }
+
+    /** Lets the runs end while Spring waits for its scheduler. */
+    static class ReleaseAtShutdown extends Recording implements SmartLifecycle {
+
+        @Override
+        public void start() {}
+
+        @Override
+        public void stop() {
+            runs.releaseAll();
+        }
+
+        @Override
+        public boolean isRunning() {
+            return true;
+        }
+
+        @Override
+        public int getPhase() {
+            return SmartLifecycle.DEFAULT_PHASE - 1;
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"POSTGRESQL", "REDIS"})
+    void aShutdownStoresTheOutcomesAndAFailureCountsAsACrash(String store) {
+        JobInstance first = instances.start(
+                store, List.of(UnderWay.class, ReleaseAtShutdown.class), "spring.task.execution.mode=force");
+        List.of("succeeding", "async", "retried", "lost").forEach(job -> runs.await(job, 1));
+        first.context().close();
+
+        JobInstance second = instances.start(store, List.of(UnderWay.class));
+        Instant tick = runs.ticks("retried").get(0);
+        assertThat(second.awaitHistory("retried", 2))
+                .extracting(JobRun::tick, JobRun::instance, JobRun::outcome)
+                .containsExactly(
+                        tuple(new JobTick(tick, JobTick.Cause.SCHEDULE, 1), "a", JobRun.Outcome.CRASHED),
+                        tuple(new JobTick(tick, JobTick.Cause.SCHEDULE, 2), "b", JobRun.Outcome.SUCCEEDED));
+        assertThat(second.history("lost")).extracting(JobRun::outcome).containsExactly(JobRun.Outcome.CRASHED);
+        for (String job : List.of("succeeding", "async")) {
+            assertThat(second.history(job))
+                    .as(job)
+                    .extracting(JobRun::instance, JobRun::outcome)
+                    .containsExactly(tuple("a", JobRun.Outcome.SUCCEEDED));
+        }
+    }
+
+    static class Frequent extends Recording {
+
+        @Scheduled(fixedRate = 50)
+        @SchedulerLock(name = "frequent")
+        public void frequent() {
+            recorder.record("frequent");
+        }
+    }
+
+    private void assertOnlyRunsOn(JobInstance instance, String job) {
+        int before = runs.of(job).size();
+        runs.awaitMore(job, 5);
+        assertThat(runs.of(job).stream().skip(before)).extracting(Runs.Run::instance).containsOnly(instance.node());
+    }
+
+    @Test
+    void aPausedOrStoppedInstanceLeavesItsTicksToAnotherUntilItStartsAgain() {
+        JobInstance first = instances.start("H2", List.of(Frequent.class));
+        JobInstance second = instances.start("H2", List.of(Frequent.class));
+        first.context().pause();
+        assertOnlyRunsOn(second, "frequent");
+
+        first.context().restart();
+        second.context().stop();
+        assertOnlyRunsOn(first, "frequent");
+
+        second.context().start();
+        first.context().close();
+        assertOnlyRunsOn(second, "frequent");
+        assertThat(runs.ticks("frequent")).doesNotHaveDuplicates();
+    }
+
+    static class Led extends Recording {
+
+        @Scheduled(fixedRate = 50)
+        @SchedulerLock(name = "led")
+        @LeaderOnly("jobs")
+        public void led() {
+            recorder.record("led");
+        }
+    }
+
+    @Test
+    void onlyTheLeaderTakesTheTicksOfItsJob() {
+        List<Class<?>> beans = List.of(JobInstances.Complete.class, Led.class);
+        JobInstance leader = instances.start("H2", beans, "coordination.election.groups.jobs.priority=0");
+        runs.await("led", 1);
+        JobInstance follower = instances.start("H2", beans, "coordination.election.groups.jobs.priority=0");
+        assertOnlyRunsOn(leader, "led");
+        assertThat(follower.history("led")).extracting(JobRun::instance).containsOnly(leader.node());
+
+        leader.context().close();
+        assertOnlyRunsOn(follower, "led");
+        assertThat(runs.ticks("led")).doesNotHaveDuplicates();
+    }
+
+    static class Hanging extends Recording {
+
+        @Scheduled(fixedRateString = "1d")
+        @SchedulerLock(name = "hanging", lease = "1s", maximumHold = "1s", retriesAfterCrash = 1)
+        public void hanging() throws Exception {
+            recorder.recordAndWait("hanging");
+        }
+    }
+
+    @Test
+    void aRunThatExceedsItsMaximumHoldCountsAsCrashed() {
+        instances.start("H2", List.of(Hanging.class));
+        JobTick tick = runs.await("hanging", 1).get(0).tick();
+        JobInstance second = instances.start("H2", List.of(Hanging.class));
+
+        assertThat(runs.await("hanging", 2).get(1))
+                .extracting(Runs.Run::instance, Runs.Run::tick)
+                .containsExactly("b", new JobTick(tick.time(), tick.cause(), 2));
+        assertThat(second.history("hanging").get(0))
+                .extracting(JobRun::instance, JobRun::outcome)
+                .containsExactly("a", JobRun.Outcome.CRASHED);
+    }
+}

@@ -1,0 +1,133 @@
+package io.coordination.spring.job;
+
+import io.coordination.annotation.OnStoreFailure;
+import io.coordination.annotation.SchedulerLock;
+import io.coordination.jdbc.JobDatabases;
+import io.coordination.job.JobNotStartedException;
+import io.coordination.job.JobRun;
+import io.coordination.redis.RealRedis;
+import io.coordination.test.network.Wire;
+import java.net.URI;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.scheduling.annotation.Scheduled;
+import static io.coordination.spring.job.JobInstances.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+/** Instances that cannot reach their store, or have no free connection in their pool. */
+@ExtendWith(OutputCaptureExtension.class)
+class JobOutageTests {
+
+    @AutoClose
+    private final JobInstances instances = new JobInstances();
+
+    private final Runs runs = instances.runs;
+
+    /** A lock whose release was cut off stays for its lease. */
+    static class Jobs extends Recording {
+
+        @Scheduled(cron = EACH_SECOND)
+        @SchedulerLock(name = "skipping", lease = "4s")
+        public void skipping() {
+            recorder.record("skipping");
+        }
+
+        @Scheduled(cron = EACH_SECOND)
+        @SchedulerLock(name = "failing", lease = "4s", onStoreFailure = OnStoreFailure.FAIL)
+        public void failing() {
+            recorder.record("failing");
+        }
+
+        @Scheduled(cron = EACH_SECOND)
+        @SchedulerLock(name = "proceeding", lease = "4s", onStoreFailure = OnStoreFailure.PROCEED)
+        public void proceeding() {
+            recorder.record("proceeding");
+        }
+
+        @Scheduled(cron = EACH_SECOND)
+        @SchedulerLock(name = "catchingUp", lease = "4s", catchUp = 1_000)
+        public void catchingUp() {
+            recorder.record("catchingUp");
+        }
+    }
+
+    private List<Instant> ticksOf(String instance, String job) {
+        return runs.of(job).stream()
+                .filter(run -> run.instance().equals(instance))
+                .map(run -> run.tick().time())
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"POSTGRESQL", "REDIS"})
+    void eachJobFollowsItsChoiceDuringAnOutageAndGoesOnAfterIt(String store, CapturedOutput output) {
+        Wire wire;
+        String address;
+        if (store.equals("REDIS")) {
+            wire = instances.wireTo(RealRedis.connections().getPort());
+            address = "redis.port=" + wire.port();
+        } else {
+            String url = JobDatabases.url(store);
+            int port = URI.create(url.substring("jdbc:".length())).getPort();
+            wire = instances.wireTo(port);
+            address = "spring.datasource.url=" + url.replace(":" + port, ":" + wire.port());
+        }
+        instances.start(store, List.of(Jobs.class), address);
+        JobInstance second = instances.start(store, List.of(Jobs.class), address);
+        runs.awaitMore("catchingUp", 1);
+        eventually(() -> assertThat(second.jobs().statuses()).allMatch(job -> job.running() == null));
+
+        wire.cut();
+        Instant cut = Instant.now();
+        eventually(() -> assertThat(output).contains("The job skipping was skipped"));
+        eventually(() -> assertThat(runs.errors).hasAtLeastOneElementOfType(JobNotStartedException.class));
+        eventually(() -> assertThat(ticksOf("a", "proceeding")).containsAnyElementsOf(ticksOf("b", "proceeding")));
+        for (String job : List.of("skipping", "failing", "catchingUp")) {
+            assertThat(runs.ticks(job)).as(job).noneMatch(tick -> tick.isAfter(cut.plusMillis(100)));
+        }
+
+        wire.heal();
+        Instant healed = Instant.now();
+        for (String job : List.of("skipping", "failing", "catchingUp")) {
+            eventually(() -> assertThat(runs.ticks(job)).as(job).anyMatch(healed::isBefore));
+            assertThat(runs.ticks(job)).as(job).doesNotHaveDuplicates();
+        }
+        List<Instant> ticks = runs.ticks("catchingUp");
+        assertThat(ticks)
+                .isEqualTo(Stream.iterate(ticks.get(0), tick -> tick.plusSeconds(1))
+                        .limit(ticks.size())
+                        .toList());
+        eventually(() -> assertThat(second.history("proceeding"))
+                .anyMatch(run -> run.tick().time().isAfter(healed) && run.outcome() == JobRun.Outcome.SUCCEEDED));
+    }
+
+    static class Frequent extends Recording {
+
+        @Scheduled(fixedRate = 50)
+        @SchedulerLock(name = "frequent")
+        public void frequent() {
+            recorder.record("frequent");
+        }
+    }
+
+    @Test
+    @SuppressWarnings("try") // the connection is only held
+    void jobsGoOnWhileThePoolIsFull() throws SQLException {
+        JobInstance instance = instances.start(
+                "POSTGRESQL", List.of(Frequent.class), "spring.datasource.hikari.maximum-pool-size=1");
+        try (Connection only = instance.bean(DataSource.class).getConnection()) {
+            runs.awaitMore("frequent", 3);
+            assertThat(instance.history("frequent")).isNotEmpty();
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package io.coordination.spring.job;
+
+import io.coordination.annotation.SchedulerLock;
+import io.coordination.job.JobStatus;
+import io.coordination.job.JobTick;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import reactor.core.publisher.Mono;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+/** Jobs run on the scheduler that Spring would choose, and take their date from its clock. */
+class JobSchedulerTests {
+
+    @AutoClose
+    private final JobInstances instances = new JobInstances();
+
+    private final Runs runs = instances.runs;
+
+    static class Jobs extends Recording {
+
+        @Scheduled(fixedDelay = 50)
+        @SchedulerLock(name = "usual")
+        public void usual() {
+            recorder.record("usual");
+        }
+    }
+
+    static class Reports extends Recording {
+
+        @Scheduled(fixedDelay = 50, scheduler = "reports")
+        @SchedulerLock(name = "delay")
+        public void delay() {
+            recorder.record("delay");
+        }
+
+        @Scheduled(cron = EACH_SECOND, scheduler = "reports")
+        @SchedulerLock(name = "cron")
+        public void cron() {
+            recorder.record("cron");
+        }
+
+        @Scheduled(fixedRate = 50, scheduler = "reports")
+        @SchedulerLock(name = "mono")
+        public Mono<Integer> mono() {
+            return Mono.deferContextual(context -> Mono.just(recorder.record("mono", context.get(JobTick.class))));
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    static class TwoSchedulers {
+
+        @Bean
+        ThreadPoolTaskScheduler taskScheduler() {
+            return new ThreadPoolTaskScheduler();
+        }
+
+        /** The scheduler of {@code spring.threads.virtual.enabled}. */
+        @Bean
+        SimpleAsyncTaskScheduler reports() {
+            SimpleAsyncTaskScheduler scheduler = new SimpleAsyncTaskScheduler();
+            scheduler.setThreadNamePrefix("reports-");
+            scheduler.setVirtualThreads(Runtime.version().feature() >= 21);
+            return scheduler;
+        }
+    }
+
+    private void assertRunsOn(String job, String threads, JobInstance instance) {
+        instance.awaitHistory(job, 1);
+        assertThat(runs.of(job)).isNotEmpty().allMatch(run -> run.thread().startsWith(threads));
+        assertThat(runs.ticks(job)).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aJobRunsOnTheSchedulerThatItNames() {
+        JobInstance instance = instances.start("LOCAL", List.of(TwoSchedulers.class, Jobs.class, Reports.class));
+        assertRunsOn("usual", "taskScheduler-", instance);
+        List.of("delay", "cron", "mono").forEach(job -> assertRunsOn(job, "reports-", instance));
+    }
+
+    static class OwnExecutor implements SchedulingConfigurer, DisposableBean {
+
+        private final ScheduledExecutorService executor =
+                Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "own"));
+
+        @Override
+        public void configureTasks(ScheduledTaskRegistrar tasks) {
+            tasks.setScheduler(executor);
+        }
+
+        @Override
+        public void destroy() {
+            executor.shutdownNow();
+        }
+    }
+
+    @Test
+    void aJobRunsOnTheExecutorOfAConfigurerAlsoWithLazyInitialization() {
+        JobInstance instance = instances.start(
+                "LOCAL", List.of(OwnExecutor.class, Jobs.class), "spring.main.lazy-initialization=true");
+        assertRunsOn("usual", "own", instance);
+    }
+
+    static class Nightly extends Recording {
+
+        @Scheduled(cron = "0 30 2 * * *", zone = "Europe/Berlin")
+        @SchedulerLock(name = "lost")
+        public void lost() {
+            recorder.record("lost");
+        }
+
+        @Scheduled(cron = "0 30 2 * * *", zone = "Europe/Berlin")
+        @SchedulerLock(name = "madeUp", catchUp = 3)
+        public void madeUp() {
+            recorder.record("madeUp");
+        }
+
+        @Scheduled(cron = "${changed.cron}")
+        @SchedulerLock(name = "changed", catchUp = 3)
+        public void changed() {
+            recorder.record("changed");
+        }
+
+        @Scheduled(cron = "* * * * 3 *")
+        @SchedulerLock(name = "march")
+        public void march() {
+            recorder.record("march");
+        }
+    }
+
+    @Test
+    void aRestartDaysLaterMakesUpTheLatestTicksOldestFirst() {
+        JobInstance before = instances.start(
+                "H2", List.of(Nightly.class), "clock.date=2131-03-15T12:00:00Z", "changed.cron=0 0 4 * * *");
+        assertThat(runs.await("march", 1).get(0).tick().time()).asString().startsWith("2131-03-15T12:");
+        assertThat(before.status("madeUp").nextRun()).isEqualTo("2131-03-16T01:30:00Z");
+        before.context().close();
+
+        JobInstance after = instances.start(
+                "H2", List.of(Nightly.class), "clock.date=2131-03-26T12:00:00Z", "changed.cron=0 0 5 * * *");
+        after.awaitHistory("madeUp", 3);
+        // The clocks change on the 25th
+        assertThat(runs.of("madeUp"))
+                .extracting(Runs.Run::tick)
+                .containsExactlyElementsOf(Stream.of("24T01:30", "25T01:00", "26T00:30")
+                        .map(time -> new JobTick(Instant.parse("2131-03-" + time + ":00Z"), JobTick.Cause.CATCH_UP, 1))
+                        .toList());
+        assertThat(runs.of("lost")).isEmpty();
+        assertThat(runs.of("changed")).isEmpty();
+        assertThat(after.jobs().statuses())
+                .filteredOn(status -> !status.name().equals("march"))
+                .extracting(JobStatus::name, JobStatus::overdue)
+                .containsExactly(tuple("changed", false), tuple("lost", true), tuple("madeUp", false));
+    }
+}

@@ -1,0 +1,173 @@
+package io.coordination.spring.job;
+
+import io.coordination.annotation.SchedulerLock;
+import io.coordination.annotation.WithLock;
+import io.coordination.jdbc.JdbcJobStore;
+import io.coordination.jdbc.JobTable;
+import io.coordination.jdbc.LockTable;
+import io.coordination.job.JobRun;
+import io.coordination.job.JobStore;
+import io.coordination.test.VirtualTime;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import static org.assertj.core.api.Assertions.assertThat;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.config.TaskSchedulerRouter;
+
+/** Applications that have no table for their jobs, may not use it, or do not need it. Each test has an empty database. */
+@ExtendWith(OutputCaptureExtension.class)
+class JobTableTests {
+
+    @AutoClose
+    private final JobInstances instances = new JobInstances();
+
+    private final Runs runs = instances.runs;
+    private final String url = "jdbc:h2:mem:" + UUID.randomUUID();
+    private final DataSource database = new DriverManagerDataSource(url + ";DB_CLOSE_DELAY=-1", "sa", "");
+    private final JdbcTemplate jdbc = new JdbcTemplate(database);
+
+    static class Jobs extends Recording {
+
+        @Scheduled(fixedRate = 50)
+        @SchedulerLock(name = "frequent")
+        public void frequent() {
+            recorder.record("frequent");
+        }
+
+        @Scheduled(fixedRate = 50)
+        @SchedulerLock(name = "held", minimumHold = "1h")
+        public void held() {
+            recorder.record("held");
+        }
+    }
+
+    private JobInstance start(Class<?> beans, String user, String property) {
+        return instances.start(
+                "H2", List.of(beans), "spring.datasource.url=" + url, "spring.datasource.username=" + user, property);
+    }
+
+    private void create(String script) {
+        new ResourceDatabasePopulator(new ClassPathResource(script)).execute(database);
+    }
+
+    private List<String> tables() {
+        return jdbc.queryForList(
+                "select lower(table_name) from information_schema.tables where table_schema = 'PUBLIC'", String.class);
+    }
+
+    @Test
+    void withoutTheTableEachInstanceSchedulesAloneAndWarnsOnce(CapturedOutput output) {
+        create(LockTable.SCRIPT);
+        start(Jobs.class, "sa", "coordination.jdbc.initialize-schema=never");
+        JobInstance second = start(Jobs.class, "sa", "coordination.jdbc.initialize-schema=never");
+
+        assertThat(second.awaitHistory("frequent", 3)).extracting(JobRun::instance).containsOnly("b");
+        second.awaitHistory("held", 1);
+        assertThat(runs.of("held")).hasSize(1);
+        assertThat(second.jobs().warning().orElseThrow()).contains("minimumHold", "coordination_job", JobTable.SCRIPT);
+        assertThat(output.getAll().lines().filter(line -> line.contains(JobTable.SCRIPT))).hasSize(2);
+        assertThat(tables()).doesNotContain("coordination_job");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"delete", "select"})
+    void jobsRunAlsoIfTheUserLacksRightsOnTheTable(String onlyRight) {
+        create(LockTable.SCRIPT);
+        create(JobTable.SCRIPT);
+        jdbc.execute("create user shop password ''");
+        jdbc.execute("grant all on coordination_lock to shop; grant " + onlyRight + " on coordination_job to shop");
+        JobInstance instance = start(Jobs.class, "shop", "coordination.jdbc.initialize-schema=never");
+
+        runs.await("frequent", 3);
+        assertThat(instance.jobs().warning().orElseThrow()).contains("coordination_job", "Grant");
+    }
+
+    @Test
+    void aMissingTableIsLookedForEachMinute() {
+        VirtualTime time = new VirtualTime();
+        JobStore store = new FallbackJobStore(
+                new JdbcJobStore(database, new JobTable(JobTable.DEFAULT_NAME, ""), Duration.ofMinutes(1)),
+                () -> false,
+                time);
+        List<String> job = List.of("invoices");
+        store.read(job);
+        store.replace(List.of(new JobStore.Change("invoices", 0, new JobStore.Row(1, "in memory"), "")));
+        create(JobTable.SCRIPT);
+
+        time.advance(Duration.ofSeconds(59));
+        assertThat(store.read(job).rows()).hasSize(1);
+        assertThat(store.warning()).isNotNull();
+        time.advance(Duration.ofSeconds(2));
+        assertThat(store.read(job).rows()).isEmpty();
+        assertThat(store.warning()).isNull();
+    }
+
+    @Test
+    void aPropertyNamesTheTableAndJobsGoOnIfItIsDropped() {
+        JobInstance instance = start(Jobs.class, "sa", "coordination.jdbc.job-table=shop_jobs");
+        instance.awaitHistory("held", 1);
+        instance.awaitHistory("frequent", 1);
+        assertThat(tables()).doesNotContain("coordination_job");
+        assertThat(jdbc.queryForList("select job_name from shop_jobs", String.class))
+                .containsExactlyInAnyOrder("frequent", "held");
+
+        jdbc.execute("drop table shop_jobs");
+        runs.awaitMore("frequent", 3);
+        assertThat(instance.jobs().warning().orElseThrow()).contains("shop_jobs");
+    }
+
+    static class NoJobs extends Recording implements SchedulingConfigurer {
+
+        private volatile ScheduledTaskRegistrar tasks;
+
+        @Override
+        public void configureTasks(ScheduledTaskRegistrar registrar) {
+            tasks = registrar;
+        }
+
+        public TaskScheduler scheduler() {
+            return tasks.getScheduler();
+        }
+
+        @Scheduled(fixedRate = 50)
+        @WithLock(name = "inTurn")
+        public void inTurn() {
+            recorder.record("inTurn");
+        }
+
+        @SchedulerLock(name = "direct")
+        public void direct() {}
+    }
+
+    @Test
+    void anApplicationWithoutJobsKeepsItsSchedulerAndGetsNoTableOrThread() {
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        JobInstance instance = start(NoJobs.class, "sa", "spring.aop.proxy-target-class=true");
+        runs.await("inTurn", 2);
+
+        assertThat(instance.jobs().statuses()).isEmpty();
+        assertThat(instance.jobs().histories()).isEmpty();
+        assertThat(instance.jobs().warning()).isEmpty();
+        assertThat(instance.bean(NoJobs.class).scheduler()).isInstanceOf(TaskSchedulerRouter.class);
+        assertThat(tables()).contains("coordination_lock").doesNotContain("coordination_job");
+        assertThat(Thread.getAllStackTraces().keySet())
+                .noneMatch(thread -> !before.contains(thread) && thread.getName().startsWith("coordination-jobs"));
+    }
+}

@@ -1,0 +1,107 @@
+package io.coordination.spring.job;
+
+import io.coordination.annotation.SchedulerLock;
+import io.coordination.job.JobRun;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.scheduling.annotation.Scheduled;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+/** Three instances whose schedulers have clocks that differ by ten minutes. No job has a minimum hold. */
+class OncePerTickTests {
+
+    private static final Duration PERIOD = Duration.ofMillis(200);
+
+    @AutoClose
+    private final JobInstances instances = new JobInstances();
+
+    private final Runs runs = instances.runs;
+
+    static class Jobs extends Recording {
+
+        @Scheduled(cron = EACH_SECOND)
+        @SchedulerLock(name = "cron")
+        public void cron() {
+            recorder.record("cron");
+        }
+
+        @Scheduled(fixedRate = 200)
+        @SchedulerLock(name = "rate")
+        public void rate() {
+            recorder.record("rate");
+        }
+
+        @Scheduled(fixedDelay = 200)
+        @SchedulerLock(name = "delay")
+        public void delay() {
+            recorder.record("delay");
+        }
+
+        @Scheduled(cron = EACH_SECOND)
+        @Scheduled(cron = "*/1 * * * * *", zone = "Asia/Tokyo")
+        @SchedulerLock(name = "twoCrons")
+        public void twoCrons() {
+            recorder.record("twoCrons");
+        }
+
+        @Scheduled(fixedRateString = "1d")
+        @Scheduled(fixedDelayString = "1d")
+        @SchedulerLock(name = "daily")
+        public void daily() {
+            recorder.record("daily");
+        }
+
+        @Scheduled(fixedRate = 200)
+        @Scheduled(cron = EACH_SECOND)
+        @SchedulerLock(name = "slow")
+        public void slow() throws Exception {
+            recorder.recordAndWait("slow");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"H2", "POSTGRESQL", "MARIADB", "REDIS"})
+    void eachTickRunsOnceWhileInstancesStartAndStop(String store) {
+        List<JobInstance> all = Stream.of("-5m", "0s", "5m")
+                .map(skew -> instances.start(store, List.of(Jobs.class), "clock.skew=" + skew))
+                .toList();
+        JobInstance last = all.get(2);
+        runs.awaitMore("cron", 2);
+
+        assertThat(runs.await("slow", 1)).as("runs never overlap").hasSize(1);
+        assertThat(last.status("slow").running())
+                .extracting(JobRun::instance, JobRun::outcome)
+                .containsExactly(runs.of("slow").get(0).instance(), JobRun.Outcome.RUNNING);
+        runs.release("slow");
+        all.subList(0, 2).forEach(instance -> instance.context().close());
+        Stream.of("rate", "delay", "slow").forEach(job -> runs.awaitMore(job, 2));
+
+        assertThat(runs.of("daily")).as("one run for each schedule").hasSize(2);
+        for (String job : List.of("cron", "twoCrons")) {
+            assertThat(runs.ticks(job)).isSorted().doesNotHaveDuplicates().allMatch(tick -> tick.getNano() == 0);
+        }
+        List<Instant> ticks = runs.ticks("rate");
+        for (int i = 1; i < ticks.size(); i++) {
+            assertThat(ticks.get(i)).isAfterOrEqualTo(ticks.get(i - 1).plus(PERIOD));
+        }
+        List<JobRun> history = last.history("delay");
+        for (int i = 1; i < history.size(); i++) {
+            JobRun before = history.get(i - 1);
+            assertThat(history.get(i).tick().time())
+                    .isAfterOrEqualTo(before.startedAt().plus(before.duration()).plus(PERIOD));
+        }
+        assertThat(last.history("cron")).isNotEmpty().allSatisfy(stored -> {
+            assertThat(stored.outcome()).isEqualTo(JobRun.Outcome.SUCCEEDED);
+            assertThat(runs.of("cron"))
+                    .extracting(Runs.Run::tick, Runs.Run::instance)
+                    .contains(tuple(stored.tick(), stored.instance()));
+        });
+        assertThat(last.jobs().warning()).isEmpty();
+        assertThat(runs.errors).isEmpty();
+    }
+}

@@ -1,0 +1,36 @@
+package io.coordination.spring.job;
+
+import io.coordination.job.JobTick;
+import io.coordination.job.ScheduledJobs;
+import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Value;
+/** Records the calls of jobs on one instance. */
+final class Recorder {
+
+    private final Runs runs;
+    private final ScheduledJobs jobs;
+    private final String node;
+
+    Recorder(Runs runs, ScheduledJobs jobs, @Value("${coordination.node-id}") String node) {
+        this.runs = runs;
+        this.jobs = jobs;
+        this.node = node;
+    }
+
+    /** Returns the number of this call among those of the job, from 1. */
+    int record(String job) {
+        return record(job, jobs.currentTick().orElse(null));
+    }
+
+    int record(String job, @Nullable JobTick tick) {
+        runs.add(new Runs.Run(job, tick, node, Thread.currentThread().getName()));
+        return runs.of(job).size();
+    }
+
+    /** Records the call, and blocks until the test has released the job. */
+    void recordAndWait(String job) throws InterruptedException, ExecutionException {
+        record(job);
+        runs.released(job).get();
+    }
+}

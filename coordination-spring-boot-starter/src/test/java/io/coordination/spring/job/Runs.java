@@ -1,0 +1,72 @@
+package io.coordination.spring.job;
+
+import io.coordination.job.JobTick;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+import static io.coordination.spring.job.JobInstances.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+/** The calls that the methods of an application have recorded, on all of its instances. Safe for any thread. */
+final class Runs {
+
+    /** The tick is null in a direct call. */
+    record Run(String job, @Nullable JobTick tick, String instance, String thread) {}
+
+    /** The exceptions that have reached the error handler of a scheduler. */
+    final List<Throwable> errors = new CopyOnWriteArrayList<>();
+
+    private final Queue<Run> all = new ConcurrentLinkedQueue<>();
+    private final Map<String, CompletableFuture<Boolean>> gates = new ConcurrentHashMap<>();
+    private volatile boolean isOver;
+
+    void add(Run run) {
+        all.add(run);
+    }
+
+    List<Run> of(String job) {
+        return all.stream().filter(run -> run.job().equals(job)).toList();
+    }
+
+    /** Returns the times of the ticks, in the order of the runs. */
+    List<Instant> ticks(String job) {
+        return of(job).stream()
+                .map(run -> Objects.requireNonNull(run.tick(), () -> "A call has no tick: " + run)
+                        .time())
+                .toList();
+    }
+
+    List<Run> await(String job, int count) {
+        eventually(() -> assertThat(of(job)).as(job).hasSizeGreaterThanOrEqualTo(count));
+        return of(job);
+    }
+
+    /** Waits for so many further runs. A frequent job thus serves as a clock. */
+    void awaitMore(String job, int count) {
+        await(job, of(job).size() + count);
+    }
+
+    /** Completes when the test has released the job, or has ended. */
+    CompletableFuture<Boolean> released(String job) {
+        CompletableFuture<Boolean> gate = gates.computeIfAbsent(job, name -> new CompletableFuture<>());
+        if (isOver) {
+            gate.complete(true);
+        }
+        return gate;
+    }
+
+    void release(String job) {
+        released(job).complete(true);
+    }
+
+    void releaseAll() {
+        isOver = true;
+        gates.keySet().forEach(this::release);
+    }
+}

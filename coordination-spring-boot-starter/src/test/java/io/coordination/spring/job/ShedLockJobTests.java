@@ -1,0 +1,153 @@
+package io.coordination.spring.job;
+
+import io.coordination.job.JobRun;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.spring.adapter.CoordinationLockProvider;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import net.javacrumbs.shedlock.core.LockAssert;
+import net.javacrumbs.shedlock.core.LockExtender;
+import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
+import org.springframework.scheduling.annotation.Scheduled;
+import static org.assertj.core.api.Assertions.assertThat;
+import net.javacrumbs.shedlock.spring.annotation.LockProviderToUse;
+import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
+
+/** Applications that keep ShedLock's annotation, and take its locks through our adapter. */
+class ShedLockJobTests {
+
+    @AutoClose
+    private final JobInstances instances = new JobInstances();
+
+    private final Runs runs = instances.runs;
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAsync
+    @EnableSchedulerLock(defaultLockAtMostFor = "1m")
+    static class TwoProviders {
+
+        @Bean
+        LockProvider ours(DistributedLockManager locks) {
+            return new CoordinationLockProvider(locks);
+        }
+
+        @Bean
+        LockProvider other() {
+            return times -> Optional.of(() -> {});
+        }
+    }
+
+    @LockProviderToUse("ours")
+    static class Jobs extends Recording {
+
+        @Scheduled(fixedRate = 100)
+        @SchedulerLock(name = "${job.name}")
+        public void rate() {
+            LockAssert.assertLocked();
+            LockExtender.extendActiveLock(Duration.ofMinutes(2), Duration.ZERO);
+            recorder.record("rate");
+        }
+
+        @Async
+        @Scheduled(fixedRate = 100)
+        @SchedulerLock(name = "async")
+        public void async() {
+            recorder.record("async");
+        }
+
+        @Scheduled(fixedRateString = "1d")
+        @SchedulerLock(name = "failing")
+        public void failing() {
+            recorder.record("failing");
+            throw new IllegalStateException();
+        }
+
+        @Scheduled(fixedRate = 100)
+        @SchedulerLock(name = "held", lockAtLeastFor = "1h", lockAtMostFor = "2h")
+        public void held() {
+            recorder.record("held");
+        }
+
+        @Scheduled(cron = NEVER)
+        @SchedulerLock(name = "direct")
+        public void direct() {
+            recorder.record("direct");
+        }
+
+        @Scheduled(fixedRateString = "1d")
+        @SchedulerLock(name = "expression-#{1 + 1}")
+        public void expression() {
+            recorder.record("expression");
+        }
+
+        @Scheduled(fixedRateString = "1d")
+        @SchedulerLock(name = "elsewhere")
+        @LockProviderToUse("other")
+        public void elsewhere() {
+            recorder.record("elsewhere");
+        }
+    }
+
+    @Test
+    void methodsThatUseTheAdapterAreJobs() {
+        List<Class<?>> beans = List.of(TwoProviders.class, Jobs.class);
+        instances.start("H2", beans, "job.name=rate");
+        JobInstance second = instances.start("H2", beans, "job.name=rate");
+        assertThat(second.jobs().names()).containsExactly("async", "direct", "failing", "held", "rate");
+
+        for (String job : List.of("rate", "async")) {
+            runs.awaitMore(job, 5);
+            assertThat(runs.ticks(job)).doesNotHaveDuplicates();
+            assertThat(second.history(job)).extracting(JobRun::outcome).containsOnly(JobRun.Outcome.SUCCEEDED);
+        }
+        assertThat(second.awaitHistory("failing", 1))
+                .extracting(JobRun::failure)
+                .containsExactly(IllegalStateException.class.getName());
+        assertThat(runs.of("failing")).hasSize(1);
+        assertThat(runs.await("held", 1)).hasSize(1);
+
+        second.bean(Jobs.class).direct();
+        assertThat(second.history("direct")).isEmpty();
+        assertThat(runs.await("elsewhere", 2)).extracting(Runs.Run::instance).containsExactly("a", "b");
+        for (String task : List.of("direct", "expression", "elsewhere")) {
+            assertThat(runs.await(task, 1)).extracting(Runs.Run::tick).containsOnlyNulls();
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @SuppressWarnings("removal") // applications still use it
+    @EnableSchedulerLock(defaultLockAtMostFor = "1m", interceptMode = EnableSchedulerLock.InterceptMode.PROXY_SCHEDULER)
+    static class AroundTheScheduler {
+
+        @Bean
+        LockProvider ours(DistributedLockManager locks) {
+            return new CoordinationLockProvider(locks);
+        }
+    }
+
+    static class Checked extends Recording {
+
+        @Scheduled(fixedRate = 100)
+        @SchedulerLock(name = "checked")
+        public void run() {
+            recorder.record("called");
+            LockAssert.assertLocked();
+            recorder.record("locked");
+        }
+    }
+
+    @Test
+    void aMethodKeepsItsLockIfShedLockWrapsTheScheduler() {
+        instances.start("LOCAL", List.of(AroundTheScheduler.class, Checked.class));
+        runs.await("called", 2);
+        assertThat(runs.of("locked")).isNotEmpty();
+    }
+}
