@@ -5,9 +5,11 @@ import io.coordination.runtime.SanitizingLogger;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -153,8 +155,8 @@ public final class JobRegistry implements ScheduledJobs {
     }
 
     @Override
-    public Map<String, List<JobRun>> histories() {
-        List<String> names = names();
+    public Map<String, List<JobRun>> histories(Collection<String> jobs) {
+        List<String> names = names().stream().filter(Set.copyOf(jobs)::contains).toList();
         Map<String, String> stored = names.isEmpty() ? Map.of() : worker.store().histories(names);
         Map<String, List<JobRun>> histories = new TreeMap<>();
         names.forEach(job -> histories.put(job, JobText.history(stored.getOrDefault(job, ""))));

@@ -1,5 +1,6 @@
 package io.coordination.job;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +30,16 @@ public interface ScheduledJobs {
      *
      * @throws RuntimeException if the store does not answer
      */
-    Map<String, List<JobRun>> histories();
+    default Map<String, List<JobRun>> histories() {
+        return histories(names());
+    }
+
+    /**
+     * {@return the {@linkplain #histories() histories} of some jobs} It has no entry for a name of which this instance has no job.
+     *
+     * @throws RuntimeException if the store does not answer
+     */
+    Map<String, List<JobRun>> histories(Collection<String> jobs);
 
     /**
      * Asks for one run on this instance, outside of the schedules, and returns at once. The run begins when no other one is going on and the scheduler
