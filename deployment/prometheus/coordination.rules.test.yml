@@ -297,6 +297,56 @@ tests:
         eval_time: 42m
         exp_samples: []
 
+  - name: a job is late for a moment, then overdue on one instance, then on all until it runs
+    interval: 15s
+    input_series:
+      - series: 'coordination_job_overdue{job="shop", instance="shop-0", name="billing [north]"}'
+        values: '0x3 1x3 0x11 1x39 0x20'
+      - series: 'coordination_job_overdue{job="shop", instance="shop-1", name="billing [north]"}'
+        values: '0x3 1x3 0x31 1x19 0x20'
+      # This instance no longer has the job
+      - series: 'coordination_job_overdue{job="shop", instance="shop-2", name="billing [north]"}'
+        values: 'NaN+0x80'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 1m45s
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 9m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 13m
+        exp_samples:
+          - labels: 'ALERTS{alertname="CoordinationJobOverdue", alertstate="firing", severity="critical", job="shop", name="billing [north]"}'
+            value: 1
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 16m
+        exp_samples: []
+
+  - name: a job fails twice, then three times, and succeeds while one instance is cut off from the store
+    interval: 15s
+    input_series:
+      - series: 'coordination_job_failures{job="shop", instance="shop-0", name="invoices"}'
+        values: '2x19 3x19 0x20'
+      - series: 'coordination_job_overdue{job="shop", instance="shop-0", name="invoices"}'
+        values: '0x60'
+      - series: 'coordination_job_failures{job="shop", instance="shop-1", name="invoices"}'
+        values: '2x19 3x40'
+      - series: 'coordination_job_overdue{job="shop", instance="shop-1", name="invoices"}'
+        values: '0x43 1x16'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 4m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 7m
+        exp_samples:
+          - labels: 'ALERTS{alertname="CoordinationJobFailing", alertstate="firing", severity="critical", job="shop", name="invoices"}'
+            value: 1
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 14m
+        exp_samples: []
+
   - name: a dead letter is stored, outlasts the instance that failed, and is redelivered
     interval: 15s
     input_series:

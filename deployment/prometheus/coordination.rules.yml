@@ -127,6 +127,34 @@ groups:
             work by hand, and mark them as resolved.
           runbook: docs/operating.md#coordinationoperationunknown
 
+  - name: coordination-jobs
+    rules:
+      - alert: CoordinationJobOverdue
+        # An instance that has lost the store does not see the runs of the others, so all instances must agree.
+        expr: min by (job, name) (coordination_job_overdue) > 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'The scheduled job {{ $labels.name }} of {{ $labels.job }} is overdue'
+          description: >-
+            A tick has had no run, or a run has exceeded its maximum hold. /actuator/coordinationpage shows the job and its history, and can
+            run it now. Check the store, the lock of the job, and whether the scheduler has a free thread.
+          runbook: docs/operating.md#coordinationjoboverdue
+
+      - alert: CoordinationJobFailing
+        # An instance that has lost the store keeps an old count. It sees the job as overdue, and is left out.
+        expr: max by (job, name) (coordination_job_failures and coordination_job_overdue == 0) >= 3
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'The scheduled job {{ $labels.name }} of {{ $labels.job }} has failed {{ $value }} times in a row'
+          description: >-
+            /actuator/coordinationpage shows the instance and the exception of each run. The log of that instance has the stack. Correct the
+            cause, then run the job on the page, or wait for its next tick.
+          runbook: docs/operating.md#coordinationjobfailing
+
   - name: coordination-messages
     rules:
       - alert: CoordinationMessageNotHandled

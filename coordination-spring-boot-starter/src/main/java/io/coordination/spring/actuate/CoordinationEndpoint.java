@@ -17,7 +17,7 @@ import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 
-/** Shows locks, operations, messages, states and elections of this instance, and the durable listeners and operations of the application. Read-only. */
+/** Shows locks, operations, messages, states, elections and jobs of this instance, and the durable listeners and operations of the application. Read-only. */
 @Endpoint(id = "coordination", defaultAccess = Access.READ_ONLY)
 public final class CoordinationEndpoint {
 
@@ -34,8 +34,9 @@ public final class CoordinationEndpoint {
     private final @Nullable StatesView states;
     private final @Nullable DurableView durable;
     private final @Nullable JournalView journal;
+    private final @Nullable JobsView jobs;
 
-    /** An endpoint without durable listeners and durable operations. */
+    /** An endpoint without durable listeners, durable operations and jobs. */
     public CoordinationEndpoint(
             CoordinationNode node,
             DistributedLockManager locks,
@@ -45,7 +46,7 @@ public final class CoordinationEndpoint {
             @Nullable MessagesView messages,
             @Nullable InstanceCoordinator coordinator,
             @Nullable StatesView states) {
-        this(node, locks, history, peers, operations, messages, coordinator, states, null, null);
+        this(node, locks, history, peers, operations, messages, coordinator, states, null, null, null);
     }
 
     public CoordinationEndpoint(
@@ -58,7 +59,8 @@ public final class CoordinationEndpoint {
             @Nullable InstanceCoordinator coordinator,
             @Nullable StatesView states,
             @Nullable DurableView durable,
-            @Nullable JournalView journal) {
+            @Nullable JournalView journal,
+            @Nullable JobsView jobs) {
         this.node = node;
         this.locks = locks;
         this.history = history;
@@ -69,10 +71,11 @@ public final class CoordinationEndpoint {
         this.states = states;
         this.durable = durable;
         this.journal = journal;
+        this.jobs = jobs;
     }
 
     /**
-     * @param name only locks, operations, topics, subscribers, groups, states and connections of this name; null for all
+     * @param name only locks, operations, topics, subscribers, groups, states, connections and jobs of this name; null for all
      * @param limit the most rows of each kind, 1 to {@value #LARGEST_LIMIT}; null for {@value #DEFAULT_LIMIT}
      */
     @ReadOperation
@@ -96,7 +99,8 @@ public final class CoordinationEndpoint {
                 states == null ? null : states.connections(name, most),
                 permits(name, most),
                 durable == null ? null : durable.report(name, most),
-                journal == null ? null : journal.report(name, most));
+                journal == null ? null : journal.report(name, most),
+                jobs == null ? null : jobs.report(name, most));
     }
 
     /** Checks the parameter {@code limit} of a request. */

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param permits locks with several permits that this instance holds or waits for; absent if there is none
  * @param durable the listeners of durable topics in the whole application; absent without a durable topic
  * @param durableOperations absent until a durable operation is registered
+ * @param scheduledJobs absent if this instance has none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record CoordinationReport(
@@ -47,9 +48,10 @@ public record CoordinationReport(
         @Nullable List<ConnectionRow> connections,
         @Nullable List<PermitsRow> permits,
         @Nullable DurableReport durable,
-        @Nullable JournalReport durableOperations) {
+        @Nullable JournalReport durableOperations,
+        @Nullable JobsReport scheduledJobs) {
 
-    /** A report without permits, durable listeners and durable operations. */
+    /** A report without permits, durable listeners, durable operations and jobs. */
     public CoordinationReport(
             String node,
             String scope,
@@ -78,6 +80,7 @@ public record CoordinationReport(
                 elections,
                 states,
                 connections,
+                null,
                 null,
                 null,
                 null);

@@ -30,7 +30,7 @@ final class DatabaseCalls {
     }
 
     <T> T read(Supplier<T> query, Function<String, T> unfinished) {
-        return withTimeout(query, unfinished, Words.noAnswerWithin(TIMEOUT));
+        return withTimeout(query, unfinished, Words.noAnswerWithin("database", TIMEOUT));
     }
 
     /** The order must log its outcome. */
@@ -41,7 +41,7 @@ final class DatabaseCalls {
     /** Logs a failure, and returns its description for the operator. */
     String failed(Throwable failure) {
         log.warn("An order of an operator has failed.", failure);
-        return Words.databaseFailure(failure, hideData);
+        return Words.failedCall("database", failure, hideData);
     }
 
     private <T> T withTimeout(Supplier<T> call, Function<String, T> unfinished, String whenLate) {

@@ -31,7 +31,7 @@ public final class DurableView {
     public DurableView(DurableListeners listeners, TimeSource time, boolean hideData) {
         this.listeners = listeners;
         this.hideData = hideData;
-        this.rows = new SharedQuery<>(this::query, new Rows(List.of(), List.of()), time, hideData, log);
+        this.rows = new SharedQuery<>("database", this::query, new Rows(List.of(), List.of()), time, hideData, log);
     }
 
     /** {@return all listeners, and their oldest dead letters} Blocks for 2 s at most. */

@@ -24,6 +24,7 @@ public final class JournalView {
     public JournalView(DurableOperations operations, TimeSource time, boolean hideData) {
         this.operations = operations;
         this.stuck = new SharedQuery<>(
+                "database",
                 () -> operations.stuck(MAX_STUCK).stream()
                         .map(operation -> StuckRow.of(operation, hideData).shortened())
                         .toList(),

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Reads the database for a report. One query runs at a time, and concurrent callers share it. If it fails or takes more than 2 s, they get the
+ * Reads the database or the store for a report. One query runs at a time, and concurrent callers share it. If it fails or takes more than 2 s, they get the
  * previous result with a problem. Safe for any thread.
  */
 final class SharedQuery<T> {
@@ -21,7 +21,7 @@ final class SharedQuery<T> {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /**
-     * @param readAt when the database returned the value; null if it never has
+     * @param readAt when the source returned the value; null if it never has
      * @param problem why the value is not current; null if it is
      */
     record Reading<T>(
@@ -32,6 +32,7 @@ final class SharedQuery<T> {
         }
     }
 
+    private final String source;
     private final Supplier<T> query;
     private final TimeSource time;
     private final boolean hideData;
@@ -42,8 +43,12 @@ final class SharedQuery<T> {
     /** Belongs to the query that runs, and tells whether it has ended in time. Null while none runs. */
     private @Nullable CompletableFuture<Boolean> running;
 
-    /** @param empty the value until the database has answered */
-    SharedQuery(Supplier<T> query, T empty, TimeSource time, boolean hideData, Logger log) {
+    /**
+     * @param source "database" or "store", for the problem
+     * @param empty the value until the source has answered
+     */
+    SharedQuery(String source, Supplier<T> query, T empty, TimeSource time, boolean hideData, Logger log) {
+        this.source = source;
         this.query = query;
         this.time = time;
         this.hideData = hideData;
@@ -53,7 +58,7 @@ final class SharedQuery<T> {
 
     /** Blocks for 2 s at most. */
     Reading<T> read() {
-        return runningQuery().join() ? latest : latest.withProblem(Words.noAnswerWithin(TIMEOUT));
+        return runningQuery().join() ? latest : latest.withProblem(Words.noAnswerWithin(source, TIMEOUT));
     }
 
     private CompletableFuture<Boolean> runningQuery() {
@@ -68,8 +73,8 @@ final class SharedQuery<T> {
             try {
                 latest = new Reading<>(query.get(), Instant.EPOCH.plus(time.micros(), ChronoUnit.MICROS), null);
             } catch (RuntimeException failure) {
-                log.debug("The database could not be read for a report.", failure);
-                latest = latest.withProblem(Words.databaseFailure(failure, hideData));
+                log.debug("The {} could not be read for a report.", source, failure);
+                latest = latest.withProblem(Words.failedCall(source, failure, hideData));
             } finally {
                 synchronized (this) {
                     running = null;

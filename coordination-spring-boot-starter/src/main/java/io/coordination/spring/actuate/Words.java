@@ -36,11 +36,12 @@ final class Words {
         return start.matches("[\\w$]+\\.[\\w$.]+") ? start : HIDDEN;
     }
 
-    static String databaseFailure(Throwable failure, boolean hideData) {
-        return "The database call has failed: " + (hideData ? failure.getClass().getName() : of(failure));
+    static String failedCall(String source, Throwable failure, boolean hideData) {
+        return "The " + source + " call has failed: "
+                + (hideData ? failure.getClass().getName() : of(failure));
     }
 
-    static String noAnswerWithin(Duration timeout) {
-        return "The database did not answer within " + timeout.toSeconds() + " s.";
+    static String noAnswerWithin(String source, Duration timeout) {
+        return "The " + source + " did not answer within " + timeout.toSeconds() + " s.";
     }
 }

@@ -2,11 +2,13 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.durable.DurableListeners;
 import io.coordination.election.InstanceCoordinator;
+import io.coordination.job.ScheduledJobs;
 import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.spring.actuate.CoordinationEndpoint;
 import io.coordination.spring.actuate.CoordinationNode;
 import io.coordination.spring.actuate.DurableView;
+import io.coordination.spring.actuate.JobsView;
 import io.coordination.spring.actuate.JournalView;
 import io.coordination.spring.actuate.LockHistory;
 import io.coordination.spring.actuate.MessageHistory;
@@ -63,10 +65,12 @@ public final class CoordinationEndpointAutoConfiguration {
             ObjectProvider<StatesView> states,
             ObjectProvider<DurableListeners> durable,
             ObjectProvider<DurableOperations> durableOperations,
+            ObjectProvider<ScheduledJobs> scheduledJobs,
             TimeSource time,
             CoordinationProperties properties) {
         DurableListeners listeners = durable.getIfUnique();
         DurableOperations journal = durableOperations.getIfUnique();
+        ScheduledJobs jobs = scheduledJobs.getIfUnique();
         boolean hideData = properties.page().hideData();
         return new CoordinationEndpoint(
                 node,
@@ -78,6 +82,7 @@ public final class CoordinationEndpointAutoConfiguration {
                 coordinators.getIfUnique(),
                 states.getIfAvailable(),
                 listeners == null ? null : new DurableView(listeners, time, hideData),
-                journal == null ? null : new JournalView(journal, time, hideData));
+                journal == null ? null : new JournalView(journal, time, hideData),
+                jobs == null ? null : new JobsView(jobs, time, hideData));
     }
 }

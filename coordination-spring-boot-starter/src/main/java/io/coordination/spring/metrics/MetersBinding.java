@@ -5,6 +5,7 @@ import io.coordination.causal.KeptDeadLetters;
 import io.coordination.causal.Outbox;
 import io.coordination.channel.PeerChannel;
 import io.coordination.election.InstanceCoordinator;
+import io.coordination.job.ScheduledJobs;
 import io.coordination.journal.DurableOperations;
 import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.operation.AtomicOperationExecutor;
@@ -48,6 +49,7 @@ public final class MetersBinding implements SmartInitializingSingleton {
         beans.getBean(OperationMeters.class).bindTo(registry);
         ifUnique(AtomicOperationExecutor.class, it -> new OperationGauges(executor, it).bindTo(registry));
         ifUnique(DurableOperations.class, it -> JournalMeters.bind(it, registry));
+        ifUnique(ScheduledJobs.class, it -> JobMeters.bind(it, registry));
 
         StateMeters states = beans.getBean(StateMeters.class);
         states.bindTo(registry);

@@ -15,6 +15,7 @@ import io.coordination.spring.actuate.DeadLettersEndpoint;
 import io.coordination.spring.actuate.DurableOrders;
 import io.coordination.spring.actuate.LockReleaseEndpoint;
 import io.coordination.spring.actuate.Operator;
+import io.coordination.spring.actuate.RunJobEndpoint;
 import io.coordination.spring.actuate.StuckOperationsEndpoint;
 import io.coordination.spring.page.Snapshot.Action;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +32,7 @@ import org.springframework.context.ApplicationContext;
  * @param token only readers of the page know it, so another site cannot forge an order; null if actions are off
  * @param durable null without a durable topic
  * @param stuck null if the application has excluded durable operations
+ * @param jobs null if the application has excluded jobs
  */
 record Actions(
         ApplicationContext beans,
@@ -39,7 +41,8 @@ record Actions(
         PageSettings settings,
         @Nullable String token,
         @Nullable DurableOrders durable,
-        @Nullable StuckOperationsEndpoint stuck) {
+        @Nullable StuckOperationsEndpoint stuck,
+        @Nullable RunJobEndpoint jobs) {
     static final String HOW_TO_ENABLE =
             "Set coordination.page.actions=true. Access to the endpoint coordinationpage must be"
                     + " unrestricted: check management.endpoint.coordinationpage.access and management.endpoints.access.";
@@ -76,6 +79,8 @@ record Actions(
                 stuck == null
                         ? UNKNOWN
                         : stuck.resolve(action.target(), operator).outcome();
+            case Action.RUN_JOB ->
+                jobs == null ? UNKNOWN : jobs.run(action.target(), operator).outcome();
             default -> durable == null ? UNKNOWN : runDurable(action, durable, operator);
         };
     }

@@ -2,14 +2,17 @@ package io.coordination.spring.page;
 
 import io.coordination.channel.Channel;
 import io.coordination.durable.DurableListeners;
+import io.coordination.job.ScheduledJobs;
 import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.runtime.SecureNonces;
 import io.coordination.spring.actuate.DurableOrders;
 import io.coordination.spring.actuate.DurableView;
+import io.coordination.spring.actuate.JobsView;
 import io.coordination.spring.actuate.JournalReport;
 import io.coordination.spring.actuate.JournalView;
 import io.coordination.spring.actuate.Operator;
+import io.coordination.spring.actuate.RunJobEndpoint;
 import io.coordination.spring.actuate.StuckOperationsEndpoint;
 import io.coordination.spring.page.Question.Answer;
 import io.coordination.spring.page.Snapshot.Action;
@@ -84,10 +87,20 @@ public final class CoordinationPageEndpoint {
                 : new JournalView(operations, beans.getBean(TimeSource.class), settings.hideData());
         StuckOperationsEndpoint stuck =
                 operations == null ? null : new StuckOperationsEndpoint(operations, beans, settings.hideData());
+        ScheduledJobs jobs = beans.getBeanProvider(ScheduledJobs.class).getIfUnique();
         instances = new Instances(
                 access == Access.NONE ? null : channel,
                 own,
-                new Actions(beans, locks, timeline, settings, token, orders, stuck));
+                jobs == null ? null : new JobsView(jobs, beans.getBean(TimeSource.class), settings.hideData()),
+                new Actions(
+                        beans,
+                        locks,
+                        timeline,
+                        settings,
+                        token,
+                        orders,
+                        stuck,
+                        jobs == null ? null : new RunJobEndpoint(jobs, beans)));
         if (channel != null) {
             Channel.Subscription unused = channel.watch(timeline::changed);
         }
@@ -101,9 +114,15 @@ public final class CoordinationPageEndpoint {
     }
 
     /** {@return the state of all instances, to be written as JSON} The search narrows the locks by their name and key. */
-    @ReadOperation
     public Object overview(@Nullable String search) {
+        return overview(search, null);
+    }
+
+    /** {@return the {@linkplain #overview(String) overview}, with the history of the job of this name} */
+    @ReadOperation
+    public Object overview(@Nullable String search, @Nullable String job) {
         String part = bounded(Objects.toString(search, ""));
+        String withHistory = bounded(Objects.toString(job, ""));
         List<String> nodes = instances.nodes();
         Map<String, Snapshot> answers = look(nodes, Question.look(part, Set.of()));
         WaitGraph graph = new WaitGraph(answers, settings);
@@ -116,7 +135,8 @@ public final class CoordinationPageEndpoint {
                 durable == null ? DurableSection.EMPTY : new DurableSection(durable.report(), node, token);
         JournalReport report = journal == null ? null : journal.report();
         JournalSection operations = report == null ? null : new JournalSection(report, node, token);
-        return Overview.of(node, nodes, answers, graph, section, operations, settings);
+        JobSection jobs = new JobSection(JobGroup.ask(instances, answers.values(), node, withHistory));
+        return Overview.of(node, nodes, answers, graph, section, operations, jobs, settings);
     }
 
     private Map<String, Snapshot> look(Collection<String> nodes, Question question) {
@@ -143,8 +163,7 @@ public final class CoordinationPageEndpoint {
             throw refused("Actions are off. " + Actions.HOW_TO_ENABLE);
         }
         Action order = new Action(bounded(action), bounded(node), bounded(target), bounded(token));
-        Question question =
-                new Question("", Set.of(), order, Operator.of(security).name());
+        Question question = Question.order(order, Operator.of(security).name());
         Answer answer = instances.ask(List.of(node), question, FOR_AN_ACTION).get(node);
         return Map.of(
                 "outcome",

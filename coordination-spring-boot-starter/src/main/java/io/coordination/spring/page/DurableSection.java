@@ -100,6 +100,7 @@ record DurableSection(
                         "durable",
                         node,
                         "the backlogs and dead letters of durable listeners",
+                        "database",
                         failure,
                         report.readAt()));
     }

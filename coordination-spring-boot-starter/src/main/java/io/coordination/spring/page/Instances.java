@@ -11,6 +11,7 @@ import io.coordination.channel.WireReader;
 import io.coordination.channel.WireWriter;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Workers;
+import io.coordination.spring.actuate.JobsView;
 import io.coordination.spring.page.Question.Answer;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -50,24 +51,29 @@ final class Instances {
 
     private final @Nullable Channel channel;
     private final SnapshotReader own;
+    private final @Nullable JobsView jobs;
     private final Actions actions;
     private final Executor looks = Workers.atMost(2, 512, "coordination-page");
 
     /** Actions have their own threads, as they may block. */
     private final Executor orders = Workers.atMost(2, 8, "coordination-page-action");
 
+    /** Reports of jobs wait for the store, and must delay neither snapshots nor actions. */
+    private final Executor jobReports = Workers.atMost(2, 64, "coordination-page-jobs");
+
     private final AtomicLong numbers = new AtomicLong();
     private final Map<Long, CompletableFuture<Optional<Answer>>> open = new ConcurrentHashMap<>();
 
-    Instances(@Nullable Channel channel, SnapshotReader own, Actions actions) {
+    Instances(@Nullable Channel channel, SnapshotReader own, @Nullable JobsView jobs, Actions actions) {
         this.channel = channel;
         this.own = own;
+        this.jobs = jobs;
         this.actions = actions;
         if (channel != null) {
             channel.receive(DESTINATION, this::received);
         }
         // Jackson takes long to learn the types, and the first view has one second
-        looks.execute(() -> read(write(new Answer(null, null)), Answer.class));
+        looks.execute(() -> read(write(new Answer(null, null, null)), Answer.class));
     }
 
     /** The node ids of the instances to ask, this one included. */
@@ -110,9 +116,14 @@ final class Instances {
 
     private Answer answer(Question question, int rows) {
         Snapshot.Action action = question.action();
-        return action == null
-                ? new Answer(own.read(question, rows), null)
-                : new Answer(null, actions.run(action, question.user()));
+        String job = question.job();
+        if (action != null) {
+            return new Answer(null, actions.run(action, question.user()), null);
+        } else if (job != null) {
+            return new Answer(
+                    null, null, jobs == null ? null : jobs.summary(job, Question.MAX_JOBS * rows / MOST_ROWS));
+        }
+        return new Answer(own.read(question, rows), null, null);
     }
 
     private boolean send(String node, long number, int kind, byte[] bytes) {
@@ -132,11 +143,18 @@ final class Instances {
         if (!isAnswer) {
             on(looks, () -> {
                 Question question = read(bytes, Question.class);
-                on(question.action() == null ? Runnable::run : orders, () -> reply(from, number, question));
+                on(threadsFor(question), () -> reply(from, number, question));
             });
         } else if (waiting != null) {
             on(looks, () -> waiting.complete(Optional.of(read(bytes, Answer.class))));
         }
+    }
+
+    private Executor threadsFor(Question question) {
+        if (question.action() != null) {
+            return orders;
+        }
+        return question.job() == null ? Runnable::run : jobReports;
     }
 
     private void reply(ProcessId to, long number, Question question) {

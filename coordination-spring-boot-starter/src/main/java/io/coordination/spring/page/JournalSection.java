@@ -59,7 +59,7 @@ record JournalSection(
     Stream<Problem> problems() {
         Stream<Problem> database = Stream.ofNullable(report.problem())
                 .map(failure -> Problem.unreadable(
-                        "journal", node, "the journal of durable operations", failure, report.readAt()));
+                        "journal", node, "the journal of durable operations", "database", failure, report.readAt()));
         return Stream.of(
                         database,
                         total(),

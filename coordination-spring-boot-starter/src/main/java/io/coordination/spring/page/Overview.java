@@ -25,6 +25,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * The JSON of the page: all instances together.
  *
  * @param durableOperations absent if the instance that shows the page has none
+ * @param scheduledJobs absent if no instance has one
  */
 record Overview(
         String askedAt,
@@ -39,7 +40,8 @@ record Overview(
         List<Event> timeline,
         List<DurableSection.Listener> durableListeners,
         List<DurableSection.StoredLetter> storedDeadLetters,
-        @JsonInclude(JsonInclude.Include.NON_NULL) JournalSection.@Nullable Rows durableOperations)
+        @JsonInclude(JsonInclude.Include.NON_NULL) JournalSection.@Nullable Rows durableOperations,
+        @JsonInclude(JsonInclude.Include.NON_NULL) JobSection.@Nullable Rows scheduledJobs)
         implements OperationResponseBody {
     private static final int MOST = 50;
 
@@ -65,6 +67,7 @@ record Overview(
             WaitGraph graph,
             DurableSection durable,
             @Nullable JournalSection journal,
+            JobSection jobs,
             PageSettings settings) {
         Collection<Snapshot> all = answers.values();
         Set<String> known = new TreeSet<>(nodes);
@@ -77,7 +80,8 @@ record Overview(
                                 graph.problems().stream(),
                                 Stream.ofNullable(journal).flatMap(JournalSection::problems),
                                 durable.problems(),
-                                all(all, Snapshot::problems).filter(problem -> told.add(problem.id())))
+                                all(all, Snapshot::problems).filter(problem -> told.add(problem.id())),
+                                jobs.problems())
                         .flatMap(problems -> problems)
                         .limit(MOST)
                         .toList(),
@@ -98,7 +102,8 @@ record Overview(
                         .toList(),
                 durable.listeners().limit(MOST).toList(),
                 durable.letters().limit(MOST).toList(),
-                journal == null ? null : journal.rows());
+                journal == null ? null : journal.rows(),
+                jobs.rows());
     }
 
     private static List<Snapshot.Permits> permits(Collection<Snapshot> all, PageSettings settings) {
@@ -136,7 +141,7 @@ record Overview(
             return Stream.of(new Problem(
                     "instance " + node,
                     node + " cannot be reached by "
-                            + (reasons.size() > 3 ? reasons.size() + " instances" : String.join(", ", reasons.keySet()))
+                            + Phrases.instances(reasons.keySet())
                             + (staysRegistered ? ", although it is registered." : "."),
                     staysRegistered
                             ? Discovery.UNREACHABLE_ADVICE

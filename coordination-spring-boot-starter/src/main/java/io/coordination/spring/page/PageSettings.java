@@ -8,7 +8,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The page about all instances.
  *
- * @param actions Whether the page may release locks, end a leadership, repeat rollbacks, resolve stuck operations, redeliver or discard dead letters, and retire listeners at this instance.
+ * @param actions Whether the page may release locks, end a leadership, repeat rollbacks, resolve stuck operations, redeliver or discard dead letters, retire listeners, and run jobs at this instance.
  * @param hideData Whether the page hides keys, payloads and the messages of exceptions.
  * @param slow Time from which a held lock with waiters is a problem.
  */

@@ -1,6 +1,7 @@
 package io.coordination.spring.page;
 
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,10 @@ final class Phrases {
             return seconds + " s";
         }
         return seconds < 7_200 ? seconds / 60 + " min" : seconds / 3_600 + " h";
+    }
+
+    static String instances(Collection<String> nodes) {
+        return nodes.size() > 3 ? nodes.size() + " instances" : String.join(", ", nodes);
     }
 
     /** The id of an annotated operation begins with its name. */

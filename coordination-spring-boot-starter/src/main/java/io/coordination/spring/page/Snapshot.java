@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param permits null from release 0.2
  * @param problems that the instance can tell by itself
  * @param recovered how many operations it has undone from the journal; null if it has no durable operation
+ * @param jobGroup equal for instances with the same jobs; null if it has none
  */
 record Snapshot(
         String node,
@@ -32,7 +33,8 @@ record Snapshot(
         List<Letter> deadLetters,
         List<Event> timeline,
         List<Problem> problems,
-        @Nullable Long recovered) {
+        @Nullable Long recovered,
+        @Nullable String jobGroup) {
 
     /** For a page without actions. It must not pass on the tokens of other instances. */
     Snapshot withoutActions() {
@@ -55,7 +57,8 @@ record Snapshot(
                 problems.stream()
                         .map(it -> new Problem(it.id, it.sentence, it.remedy, it.details, null))
                         .toList(),
-                recovered);
+                recovered,
+                jobGroup);
     }
 
     /** @param unreachable whether the node has stayed registered without a link; null from release 0.2 */
@@ -141,13 +144,13 @@ record Snapshot(
             Map<String, String> details,
             @Nullable Action action) {
 
-        /** The instance that shows the page gets no answer from the database. */
+        /** An instance gets no answer from the source of a section, which is the database or the store. */
         static Problem unreadable(
-                String section, String node, String subject, String failure, @Nullable Instant readAt) {
+                String section, String node, String subject, String source, String failure, @Nullable Instant readAt) {
             return new Problem(
                     section + " " + node,
                     node + " cannot read " + subject + ".",
-                    "Check the database. Until it answers, the page shows what " + node + " has read last.",
+                    "Check the " + source + ". Until it answers, the page shows what " + node + " has read last.",
                     Map.of("Failure", failure, "Last read", Objects.toString(readAt, "never")),
                     null);
         }
@@ -166,6 +169,7 @@ record Snapshot(
         static final String RETIRE = "retire";
         static final String RETRY_ROLLBACK = "retry-rollback";
         static final String RESOLVE = "resolve";
+        static final String RUN_JOB = "run-job";
 
         /** Stands in a target between the id of a dead letter, or a topic, and the listener. */
         static final String SEPARATOR = "\n";

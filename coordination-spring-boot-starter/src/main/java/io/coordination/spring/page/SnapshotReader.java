@@ -9,6 +9,7 @@ import io.coordination.discovery.Discovery;
 import io.coordination.election.GroupStatus;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.election.Phase;
+import io.coordination.job.ScheduledJobs;
 import io.coordination.journal.DurableOperations;
 import io.coordination.lock.LockStatus;
 import io.coordination.lock.PermitStatus;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +92,21 @@ record SnapshotReader(
                         .filter(DurableOperations::isInUse)
                         .map(operations -> operations.status().recovered())
                         .findFirst()
+                        .orElse(null),
+                each(ScheduledJobs.class)
+                        .findFirst()
+                        .map(this::jobGroup)
                         .orElse(null));
+    }
+
+    /** An instance that shares no history is a group of its own. */
+    private @Nullable String jobGroup(ScheduledJobs jobs) {
+        List<String> names = jobs.names();
+        if (names.isEmpty()) {
+            return null;
+        }
+        byte[] all = String.join("\n", names).getBytes(StandardCharsets.UTF_8);
+        return UUID.nameUUIDFromBytes(all) + (jobs.warning().isPresent() ? " " + node : "");
     }
 
     private <T> Stream<T> each(Class<T> type) {

@@ -4,6 +4,7 @@ const ACTIONS = {
   'step-down': ['Step down', 'The leader ends its work, and another instance is elected.'],
   'give-again': ['Give again', 'The listener gets all messages again that it gave up at this instance.'],
   'undo-again': ['Repeat the undo', 'The rollback runs once more. Do not repeat one that was done by hand.'],
+  'run-job': ['Run now', 'The job runs once, in addition to its schedules, as soon as no other run is going on.'],
 };
 /** These change the database, so it does not matter which instance acts. */
 const DURABLE_ACTIONS = {
@@ -18,6 +19,8 @@ const DURABLE_ACTIONS = {
 const byId = (id) => document.getElementById(id);
 let timer;
 let latest = 0;
+/** The name of the job whose history is open. */
+let openJob = '';
 
 /** Children that are texts stay texts. */
 function element(tag, properties, ...children) {
@@ -31,6 +34,8 @@ function time(millis) {
   if (seconds < 120) return `${seconds} s`;
   return seconds < 7200 ? `${Math.floor(seconds / 60)} min` : `${Math.floor(seconds / 3600)} h`;
 }
+
+const date = (instant) => new Date(instant).toLocaleString();
 
 async function request(query, options = {}) {
   const headers = { Accept: 'application/json', ...options.headers };
@@ -136,10 +141,10 @@ function durableListener({ topic, listener, oncePerApplication, messages, millis
 }
 
 const storedDeadLetter = ({ message, topic, subscriber, node, at, failure, actions }) =>
-  [message, topic, subscriber, node, new Date(at).toLocaleString(), failure, buttons(actions, `${message} for ${subscriber}.`)];
+  [message, topic, subscriber, node, date(at), failure, buttons(actions, `${message} for ${subscriber}.`)];
 
 const stuckOperation = ({ operation, node, startedAt, tries, nextTry, problem, actions }) =>
-  [operation, `${new Date(startedAt).toLocaleString()} on ${node}`, tries, nextTry, element('span', { className: 'long' }, problem),
+  [operation, `${date(startedAt)} on ${node}`, tries, nextTry, element('span', { className: 'long' }, problem),
     buttons(actions, `${operation}.`)];
 
 const durableOperations = ({ now, stuck }) => [
@@ -147,12 +152,46 @@ const durableOperations = ({ now, stuck }) => [
   ...table(['Operation', 'Began', 'Tries', 'Next try', 'Problem', 'Actions'], stuck.map(stuckOperation)),
 ];
 
+/** Reads a duration such as PT1M2.5S. */
+function duration(text) {
+  const [hours, minutes, seconds] = ['H', 'M', 'S'].map((unit) => Number(text.match(`([\\d.]+)${unit}`)?.[1] ?? 0));
+  const millis = Math.round(((hours * 60 + minutes) * 60 + seconds) * 1000);
+  return millis < 1000 ? `${millis} ms` : time(millis);
+}
+
+const outcomeOf = ({ outcome, failure }) => marked(failure ? `${outcome}: ${failure}` : outcome, outcome === 'failed' || outcome === 'crashed');
+
+function showHistory(name) {
+  openJob = byId('job').textContent = name;
+  update(byId('runs'), [element('p', { className: 'quiet' }, 'Loading.')]);
+  byId('history').showModal();
+  refresh();
+}
+
+function job({ name, schedules, instances, running, lastRun, nextRun, lastSuccess, failures, overdue, keepsFailing, action }) {
+  const state = [overdue && 'overdue', failures && `${failures} failed in a row`, running && `running on ${running.instance} for ${duration(running.duration)}`];
+  return [name, schedules.join(', '), instances, marked(state.filter(Boolean).join(', ') || 'idle', overdue || keepsFailing),
+    lastRun ? `${date(lastRun.startedAt)} on ${lastRun.instance}, ${lastRun.outcome}` : 'none', lastSuccess ? date(lastSuccess) : 'never', nextRun ? date(nextRun) : 'none',
+    element('span', {}, element('button', { onclick: () => showHistory(name) }, 'History'), button(action, `${name}.`))];
+}
+
+const scheduledJobs = ({ jobs, complete }) => [
+  element('p', { className: 'quiet' }, `${jobs.length} ${jobs.length === 1 ? 'job' : 'jobs'}${complete ? '' : ', and more that are not listed'}.`),
+  ...table(['Job', 'Schedules', 'Instances', 'State', 'Last run', 'Last success', 'Next run', 'Actions'], jobs.map(job)),
+];
+
+function runs({ running, history = [] } = {}) {
+  return table(['Tick', 'Cause', 'Instance', 'Began', 'Duration', 'Outcome'], [running, ...history].filter(Boolean).map((run) =>
+    [date(run.tick), run.attempt > 1 ? `${run.cause}, attempt ${run.attempt}` : run.cause, run.instance, date(run.startedAt), duration(run.duration), outcomeOf(run)]));
+}
+
 function draw(all) {
   const count = all.problems.length;
   verdict(count === 1 ? '1 problem' : `${count || 'No'} problems`, count ? 'bad' : 'good');
   byId('seen').textContent = `Seen from ${all.askedAt} at ${new Date().toLocaleTimeString()}`;
   update(byId('problems'), all.problems.map(problem));
   byId('journal').hidden = !all.durableOperations;
+  byId('jobs').hidden = !all.scheduledJobs;
   Object.entries({
     instances: instances(all.instances),
     locks: all.locks.map(lock),
@@ -160,6 +199,8 @@ function draw(all) {
     leaders: table(['Group', 'Leader', 'Term', 'For', 'Action'], all.leaders.map((it) => [it.group, it.node, it.term, time(it.millis), button(it.action, `${it.group}.`)])),
     operations: table(['Operation', 'Key', 'Instance', 'State', 'For', 'Thread'], all.operations.map((it) => [it.name, it.key, it.node, it.state, time(it.millis), it.thread])),
     durableOperations: all.durableOperations ? durableOperations(all.durableOperations) : [],
+    scheduledJobs: all.scheduledJobs ? scheduledJobs(all.scheduledJobs) : [],
+    runs: runs(all.scheduledJobs?.jobs.find((it) => it.name === openJob)),
     states: table(['Name', 'Instance', 'State', 'Version'], all.states.map((it) => [it.name, it.node, it.state, it.version])),
     durableListeners: table(['Listener', 'Topic', 'Runs', 'Instances', 'Backlog', 'Oldest', 'Dead letters', 'Actions'], all.durableListeners.map(durableListener)),
     storedDeadLetters: table(['Message', 'Topic', 'Listener', 'Instance', 'Failed', 'Failure', 'Actions'], all.storedDeadLetters.map(storedDeadLetter)),
@@ -171,7 +212,7 @@ function draw(all) {
 async function refresh() {
   clearTimeout(timer);
   const mine = ++latest;
-  const all = await request(`?${new URLSearchParams({ search: byId('search').value.trim() })}`).catch((failure) => failure);
+  const all = await request(`?${new URLSearchParams({ search: byId('search').value.trim(), job: openJob })}`).catch((failure) => failure);
   if (mine !== latest) return;
   if (all instanceof Error) {
     verdict(`This view is out of date. ${all.message}`, 'bad');
@@ -186,6 +227,8 @@ function refreshIfWatched() {
 }
 
 byId('no').onclick = () => byId('ask').close();
+byId('close').onclick = () => byId('history').close();
+byId('history').onclose = () => { openJob = ''; };
 byId('search').onchange = refresh;
 byId('live').onchange = document.onvisibilitychange = refreshIfWatched;
 refresh();

@@ -10,6 +10,7 @@ import io.coordination.lock.LockOptions;
 import io.coordination.lock.LockStatus;
 import io.coordination.lock.Resource;
 import io.coordination.sample.Trio;
+import io.coordination.shop.Reminders;
 import io.coordination.shop.Shop;
 import io.coordination.shop.Shop.Payments;
 import io.coordination.shop.Tickets;
@@ -287,6 +288,26 @@ class IncidentTests {
             awaitText("timeline", "web .* sell:order-2 was undone from the journal. It had begun on worker.");
             awaitText("instances", "(?s)Recovered operations.*web answers .* 1");
             assertThat(Payments.DONE).containsExactly("refunded order-2");
+            browser.get("about:blank");
+        }
+    }
+
+    @Test
+    void aJobThatKeepsFailing() throws IOException {
+        assertThat(browser.findElement(By.id("jobs")).isDisplayed()).isFalse();
+        Payments.BANK_IS_DOWN.set(true);
+        try (ConfigurableApplicationContext web = startWithRefunds("web", Shop.class, Reminders.class)) {
+            browser.get("http://127.0.0.1:" + web.getEnvironment().getProperty("local.server.port")
+                    + "/actuator/coordinationpage");
+            awaitText("problems", "The job remind \\[<img src=x>] has failed 3 times in a row");
+            picture("page-jobs");
+            Payments.BANK_IS_DOWN.set(false);
+            act("scheduledJobs td:last-child button +");
+            awaitText("scheduledJobs", "idle .* on web, succeeded");
+            browser.findElement(By.cssSelector("#scheduledJobs button")).sendKeys(Keys.ENTER);
+            awaitText("history", "(?s)remind.*manual web .* m?s succeeded.*failed: java.lang.IllegalStateException");
+            assertThat(browser.findElements(By.tagName("img"))).isEmpty();
+            picture("page-job-history");
             browser.get("about:blank");
         }
     }

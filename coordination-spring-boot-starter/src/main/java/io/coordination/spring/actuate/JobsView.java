@@ -1,0 +1,71 @@
+package io.coordination.spring.actuate;
+
+import io.coordination.job.JobStatus;
+import io.coordination.job.ScheduledJobs;
+import io.coordination.spring.actuate.JobsReport.JobRow;
+import io.coordination.time.TimeSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reports scheduled jobs. A call blocks for 2 s at most, and then reports what this instance knows. Safe for any thread. */
+public final class JobsView {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.job");
+
+    private final ScheduledJobs jobs;
+    private final SharedQuery<Map<String, JobsQuery.Job>> stored;
+
+    /** @param hideData whether the messages of exceptions are left out */
+    public JobsView(ScheduledJobs jobs, TimeSource time, boolean hideData) {
+        this.jobs = jobs;
+        this.stored = new SharedQuery<>("store", new JobsQuery(jobs)::read, Map.of(), time, hideData, log);
+    }
+
+    /** {@return the jobs, with the history only of the named one; null if this instance has no job} */
+    public @Nullable JobsReport summary(String withHistory, int maximum) {
+        return report(row -> Stream.of(row.name().equals(withHistory) ? row : row.withoutHistory()), maximum);
+    }
+
+    /** @param name of a job or of its lock; null for all */
+    @Nullable
+    JobsReport report(@Nullable String name, int maximum) {
+        return report(row -> name == null || isNamed(row.name(), name) ? Stream.of(row) : Stream.empty(), maximum);
+    }
+
+    private static boolean isNamed(String job, String name) {
+        return job.equals(name) || job.startsWith(name + " [") || job.startsWith(name + " (");
+    }
+
+    private @Nullable JobsReport report(Function<JobRow, Stream<JobRow>> selection, int maximum) {
+        List<String> names = jobs.names();
+        if (names.isEmpty()) {
+            return null;
+        }
+        SharedQuery.Reading<Map<String, JobsQuery.Job>> reading = stored.read();
+        return new JobsReport(
+                names.size(),
+                names.stream()
+                        .flatMap(name -> row(name, reading).stream())
+                        .flatMap(selection)
+                        .sorted(JobRow.PROBLEMS_FIRST)
+                        .limit(maximum)
+                        .toList(),
+                jobs.warning().orElse(null),
+                reading.readAt(),
+                reading.problem());
+    }
+
+    /** An earlier reading would not show that the job has become overdue during an outage. */
+    private Optional<JobRow> row(String name, SharedQuery.Reading<Map<String, JobsQuery.Job>> reading) {
+        JobsQuery.Job job = reading.value().get(name);
+        Optional<JobStatus> status =
+                job == null || reading.problem() != null ? jobs.status(name) : Optional.of(job.status());
+        return status.map(it -> JobRow.of(it, job == null ? List.of() : job.history()));
+    }
+}

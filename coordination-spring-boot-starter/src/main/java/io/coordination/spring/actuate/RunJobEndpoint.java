@@ -1,0 +1,52 @@
+package io.coordination.spring.actuate;
+
+import io.coordination.job.ScheduledJobs;
+import io.coordination.runtime.SanitizingLogger;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.context.ApplicationEventPublisher;
+
+/**
+ * Runs a scheduled job on this instance, by order of an operator. Each accepted order is logged and published as an audit event of type
+ * {@value #AUDIT_TYPE}. Safe for any thread.
+ */
+@Endpoint(id = "runjob", defaultAccess = Access.NONE)
+public final class RunJobEndpoint {
+
+    static final String AUDIT_TYPE = "JOB_RUN_REQUESTED";
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.job");
+
+    private final ScheduledJobs jobs;
+    private final ApplicationEventPublisher events;
+
+    public RunJobEndpoint(ScheduledJobs jobs, ApplicationEventPublisher events) {
+        this.jobs = jobs;
+        this.events = events;
+    }
+
+    /** The result of the order. */
+    public record Requested(boolean requested, String outcome) {}
+
+    /** Asks for one run outside of the schedules, and does not wait for it. */
+    @WriteOperation
+    public Requested run(String name, SecurityContext security) {
+        try {
+            jobs.runNow(name);
+        } catch (IllegalArgumentException unknown) {
+            return new Requested(
+                    false,
+                    "This instance has no job of this name. Check the name, or ask an instance that has the job.");
+        }
+        Operator operator = Operator.of(security);
+        log.warn("A run of the job {} was requested by order of {}.", name, operator.name());
+        operator.audit(events, AUDIT_TYPE, Map.of("name", name));
+        return new Requested(
+                true,
+                "The run is requested. It begins when no other run is going on. The history will have its outcome.");
+    }
+}

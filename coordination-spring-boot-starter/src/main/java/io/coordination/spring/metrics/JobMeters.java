@@ -1,0 +1,82 @@
+package io.coordination.spring.metrics;
+
+import io.coordination.job.JobStatus;
+import io.coordination.job.ScheduledJobs;
+import io.coordination.runtime.SanitizingLogger;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Instant;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+
+/** The meters of scheduled jobs, each by {@code name}. A scrape reads only memory. The gauges of a removed job are NaN until it comes back. */
+final class JobMeters {
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.job");
+
+    private final ScheduledJobs jobs;
+    private final Meters meters;
+    private final LimitedNames names = new LimitedNames("job");
+    private final Set<String> labels = ConcurrentHashMap.newKeySet();
+
+    private JobMeters(ScheduledJobs jobs, Meters meters) {
+        this.jobs = jobs;
+        this.meters = meters;
+    }
+
+    /** The meters appear with each job, which is usually later. The listener keeps the source of the gauges from being collected. */
+    static void bind(ScheduledJobs jobs, MeterRegistry registry) {
+        jobs.onJob(new JobMeters(jobs, new Meters(registry, "coordination.job."))::add);
+    }
+
+    /** A failure of the registry must not keep the job from being scheduled. */
+    private void add(String job) {
+        String label = names.of(job);
+        try {
+            if (labels.add(label)) {
+                register(label);
+            }
+        } catch (RuntimeException failure) {
+            log.warn("The meters of the job {} could not be registered.", job, failure);
+        }
+    }
+
+    private void register(String label) {
+        Meters ofJob = meters.with("name", label);
+        ofJob.nanos(
+                "last.success", "The end of the last successful run, since 1970", this, it -> it.lastSuccess(label));
+        ofJob.gauge(
+                "failures",
+                "Runs that have failed or crashed since the last success",
+                this,
+                it -> it.largest(label, JobStatus::failures));
+        ofJob.gauge(
+                "overdue",
+                "1 if a tick has had no run for more than a minute",
+                this,
+                it -> it.largest(label, status -> status.overdue() ? 1 : 0));
+    }
+
+    private double lastSuccess(String label) {
+        return statuses(label)
+                .flatMap(status -> Stream.ofNullable(status.lastSuccess()))
+                .mapToLong(Instant::toEpochMilli)
+                .mapToDouble(TimeUnit.MILLISECONDS::toNanos)
+                .min()
+                .orElse(Double.NaN);
+    }
+
+    private double largest(String label, ToDoubleFunction<JobStatus> value) {
+        return statuses(label).mapToDouble(value).max().orElse(Double.NaN);
+    }
+
+    private Stream<JobStatus> statuses(String label) {
+        Stream<String> named = label.equals(LimitedNames.OTHER)
+                ? jobs.names().stream().filter(job -> names.of(job).equals(label))
+                : Stream.of(label);
+        return named.flatMap(job -> jobs.status(job).stream());
+    }
+}

@@ -1,0 +1,185 @@
+package io.coordination.spring.page;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.coordination.spring.actuate.JobsReport;
+import io.coordination.spring.actuate.JobsReport.JobRow;
+import io.coordination.spring.actuate.JobsReport.RunRow;
+import io.coordination.spring.page.Snapshot.Action;
+import io.coordination.spring.page.Snapshot.Problem;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The rows and problems of the scheduled jobs of all instances. */
+final class JobSection {
+
+    private static final int MAX_PROBLEMS = 16;
+
+    /** @param complete false if there are further jobs */
+    record Rows(List<Row> jobs, boolean complete) {}
+
+    /** @param instances those that have the job, in words */
+    record Row(
+            @JsonUnwrapped JobRow job,
+            String instances,
+            @Nullable Action action) {}
+
+    /** The row of a job in the report of one group. */
+    private record Reported(JobRow job, boolean isStale, List<Snapshot> members) {
+
+        static final Comparator<Reported> MOST_RELEVANT_FIRST =
+                Comparator.comparing(Reported::isStale).thenComparing(Reported::job, JobRow.PROBLEMS_FIRST);
+    }
+
+    private final List<JobGroup> groups;
+    private final List<Row> rows;
+
+    JobSection(List<JobGroup> groups) {
+        this.groups = groups;
+        Map<String, List<Reported>> byName = new HashMap<>();
+        for (JobGroup group : groups) {
+            JobsReport report = group.report();
+            if (report != null) {
+                report.jobs()
+                        .forEach(job -> byName.computeIfAbsent(job.name(), name -> new ArrayList<>())
+                                .add(new Reported(job, report.problem() != null, group.members())));
+            }
+        }
+        this.rows = byName.values().stream()
+                .map(JobSection::row)
+                .sorted(Comparator.comparing(Row::job, JobRow.PROBLEMS_FIRST))
+                .toList();
+    }
+
+    private static Row row(List<Reported> all) {
+        JobRow job =
+                all.stream().min(Reported.MOST_RELEVANT_FIRST).orElseThrow().job();
+        List<Snapshot> owners =
+                all.stream().flatMap(each -> each.members().stream()).toList();
+        return new Row(
+                job,
+                Phrases.instances(owners.stream().map(Snapshot::node).sorted().toList()),
+                run(job, owners));
+    }
+
+    /** Prefers the instance of the last run, because a job with {@code @LeaderOnly} runs nowhere else. */
+    private static @Nullable Action run(JobRow job, List<Snapshot> owners) {
+        RunRow last = job.running() == null ? job.lastRun() : job.running();
+        return owners.stream()
+                .filter(owner -> owner.actionToken() != null)
+                .min(Comparator.comparing(owner -> last == null || !owner.node().equals(last.instance())))
+                .map(owner -> Action.of(Action.RUN_JOB, owner.node(), job.name(), owner.actionToken()))
+                .orElse(null);
+    }
+
+    /** Returns null if no instance has a job. */
+    @Nullable
+    Rows rows() {
+        boolean isComplete = rows.size() <= Question.MAX_JOBS
+                && groups.stream()
+                        .map(JobGroup::report)
+                        .allMatch(report -> report != null && report.jobs().size() >= report.total());
+        return groups.isEmpty() ? null : new Rows(rows.stream().limit(Question.MAX_JOBS).toList(), isComplete);
+    }
+
+    Stream<Problem> problems() {
+        List<Row> troubled = rows.stream()
+                .filter(row -> row.job.overdue() || row.job.keepsFailing())
+                .toList();
+        return Stream.of(
+                        groups.stream().flatMap(JobSection::unreadable),
+                        warning(),
+                        total(troubled.size()),
+                        troubled.stream().limit(MAX_PROBLEMS).map(JobSection::problem))
+                .flatMap(problems -> problems);
+    }
+
+    private static Stream<Problem> unreadable(JobGroup group) {
+        String node = group.node();
+        JobsReport report = group.report();
+        if (report == null) {
+            return Stream.of(new Problem(
+                    "jobs " + node,
+                    node + " did not report its jobs in time.",
+                    "Check whether it is paused or overloaded. Until it answers, the list may lack its jobs.",
+                    Map.of(),
+                    null));
+        }
+        return Stream.ofNullable(report.problem())
+                .map(failure -> Problem.unreadable("jobs", node, "its jobs", "store", failure, report.readAt()));
+    }
+
+    private Stream<Problem> warning() {
+        Map<String, String> byNode = new TreeMap<>();
+        for (JobGroup group : groups) {
+            JobsReport report = group.report();
+            if (report != null && report.warning() != null) {
+                byNode.put(group.node(), report.warning());
+            }
+        }
+        return byNode.values().stream()
+                .limit(1)
+                .map(warning -> new Problem(
+                        "jobs not shared",
+                        "The ticks of jobs are not shared by " + Phrases.instances(byNode.keySet()) + ".",
+                        warning,
+                        Map.of(),
+                        null));
+    }
+
+    /** Without this, the list of problems would hide how many there are. */
+    private static Stream<Problem> total(int troubled) {
+        return troubled <= MAX_PROBLEMS
+                ? Stream.empty()
+                : Stream.of(new Problem(
+                        "many jobs",
+                        troubled + " jobs are overdue or keep failing. The first " + MAX_PROBLEMS + " follow.",
+                        "Look for a common cause, such as the store, or a scheduler whose threads are all busy.",
+                        Map.of(),
+                        null));
+    }
+
+    private static Problem problem(Row row) {
+        JobRow job = row.job;
+        Map<String, String> details = new LinkedHashMap<>();
+        details.put("Schedules", String.join(", ", job.schedules()));
+        details.put("Instances", row.instances);
+        details.put("Running", describe(job.running()));
+        details.put("Last run", describe(job.lastRun()));
+        details.put("Last success", Objects.toString(job.lastSuccess(), "never"));
+        List<String> findings = new ArrayList<>();
+        List<String> remedies = new ArrayList<>();
+        if (job.overdue()) {
+            findings.add("is overdue");
+            remedies.add(
+                    job.running() == null
+                            ? "A tick has had no run. Check the store, the lock of the job, and whether the scheduler has a free thread."
+                            : "A run has exceeded its maximum hold. Take a thread dump of its instance, or restart that.");
+        }
+        if (job.keepsFailing()) {
+            findings.add("has failed " + job.failures() + " times in a row");
+            remedies.add("The log of the instance that ran it has the failure. Correct the cause, then run the job.");
+        }
+        return new Problem(
+                "job " + job.name(),
+                "The job " + job.name() + " " + String.join(", and ", findings) + ".",
+                String.join(" ", remedies),
+                details,
+                row.action);
+    }
+
+    private static String describe(@Nullable RunRow run) {
+        return run == null
+                ? "none"
+                : run.startedAt() + " on " + run.instance() + ", "
+                        + Phrases.time(run.duration().toMillis()) + ", " + run.outcome()
+                        + (run.failure() == null ? "" : ": " + run.failure());
+    }
+}

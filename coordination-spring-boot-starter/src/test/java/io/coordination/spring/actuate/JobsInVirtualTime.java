@@ -1,0 +1,72 @@
+package io.coordination.spring.actuate;
+
+import io.coordination.job.JobStore.Change;
+import io.coordination.job.JobStore.Rows;
+import io.coordination.job.Ending;
+import io.coordination.job.Hold;
+import io.coordination.job.JobRegistry;
+import io.coordination.job.JobSettings;
+import io.coordination.job.JobStore;
+import io.coordination.job.LocalJobStore;
+import io.coordination.job.Schedule;
+import io.coordination.test.VirtualTime;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** The jobs of one instance, each with a period of a minute, on a store in memory that can fail. */
+public final class JobsInVirtualTime implements JobStore {
+
+    public final VirtualTime time = new VirtualTime();
+    public final JobRegistry jobs =
+            new JobRegistry(() -> this, "web", () -> UUID.randomUUID().toString(), Runnable::run, time, time);
+
+    /** The names in all reads of histories. */
+    final List<String> historiesRead = new CopyOnWriteArrayList<>();
+
+    private final JobStore store = new LocalJobStore(time);
+    private volatile boolean isStoreAway;
+
+    /** The first run is due at once, and happens when the time advances. */
+    public JobRegistry.Registration add(String name, Ending ending) {
+        return jobs.add(
+                name,
+                JobSettings.of(Duration.ofSeconds(30)),
+                new Schedule.FixedRate(Duration.ofMinutes(1)),
+                Duration.ZERO,
+                firing -> {
+                    Object unusedTick = firing.begin(new Hold(Duration.ZERO, Duration.ofMinutes(10), false));
+                    Object unused = firing.end(ending);
+                });
+    }
+
+    public void setStoreAway(boolean value) {
+        isStoreAway = value;
+    }
+
+    @Override
+    public Rows read(List<String> names) {
+        return reachable().read(names);
+    }
+
+    @Override
+    public Set<String> replace(List<Change> changes) {
+        return reachable().replace(changes);
+    }
+
+    @Override
+    public Map<String, String> histories(List<String> names) {
+        historiesRead.addAll(names);
+        return reachable().histories(names);
+    }
+
+    private JobStore reachable() {
+        if (isStoreAway) {
+            throw new IllegalStateException("The server keeps a secret");
+        }
+        return store;
+    }
+}

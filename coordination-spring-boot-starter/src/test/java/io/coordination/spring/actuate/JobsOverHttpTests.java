@@ -1,0 +1,229 @@
+package io.coordination.spring.actuate;
+
+import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.annotation.SchedulerLock;
+import io.coordination.job.JobRegistry;
+import io.coordination.job.JobSettings;
+import io.coordination.job.Schedule;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** An operator looks after scheduled jobs. They are due only on leap days, so only orders start runs. */
+@Timeout(180)
+class JobsOverHttpTests {
+
+    private static final String ODD_NAME = "billing [<b>north</b> & süd]";
+
+    private final String application = "shop-" + UUID.randomUUID();
+    private final Deque<ConfigurableApplicationContext> running = new ArrayDeque<>();
+
+    @AfterEach
+    void stopAll() {
+        running.forEach(ConfigurableApplicationContext::close);
+    }
+
+    @Test
+    void thePageShowsAndRunsAJobThatOnlyAnotherInstanceHas() throws Exception {
+        ConfigurableApplicationContext web = start("web", List.of(Invoices.class), "--coordination.page.actions=true");
+        ConfigurableApplicationContext worker = start(
+                "worker",
+                List.of(Invoices.class, Billing.class),
+                "--coordination.page.actions=true",
+                "--management.endpoint.runjob.access=unrestricted");
+        JsonNode listed = awaitPage(web, page -> {
+            assertThat(page.at("/scheduledJobs/jobs").findValuesAsString("name"))
+                    .containsExactly(ODD_NAME, "invoices");
+            assertThat(page.at("/scheduledJobs/jobs").findValuesAsString("instances"))
+                    .containsExactly("worker", "web, worker");
+            assertThat(sentences(page)).isEmpty();
+        });
+        JsonNode action = listed.at("/scheduledJobs/jobs/0/action");
+        assertThat(act(web, ((ObjectNode) action.deepCopy()).put("token", "forged")))
+                .startsWith("Refused");
+
+        for (int failures = 1; failures <= 3; failures++) {
+            assertThat(act(web, action)).startsWith("The run is requested.");
+            int expected = failures;
+            awaitPage(
+                    web,
+                    page -> assertThat(page.at("/scheduledJobs/jobs/0/failures").asInt())
+                            .isEqualTo(expected));
+        }
+
+        JsonNode failing = awaitPage(
+                web,
+                page -> assertThat(sentences(page))
+                        .containsExactly("The job " + ODD_NAME + " has failed 3 times in a row."));
+        assertThat(failing.at("/problems/0/action")).isEqualTo(action);
+        assertThat(failing.at("/scheduledJobs/jobs/0/history").findValuesAsString("failure"))
+                .containsExactlyElementsOf(Collections.nCopies(3, IllegalStateException.class.getName()));
+        assertThat(failing.at("/scheduledJobs/jobs/1").has("history")).isFalse();
+        assertThat(gauge(worker, "failures")).isEqualTo(3);
+        assertThat(gauge(worker, "last.success")).isNaN();
+
+        worker.getBean(Billing.class).repair();
+        assertThat(run(worker, "billing").path("requested").asBoolean()).isFalse();
+        assertThat(run(worker, ODD_NAME).path("requested").asBoolean()).isTrue();
+
+        awaitPage(web, page -> assertThat(sentences(page)).isEmpty());
+        eventually(() -> assertThat(get(worker, "coordination?name=billing").at("/scheduledJobs/jobs"))
+                .singleElement()
+                .satisfies(job -> {
+                    assertThat(job.path("schedules").toString()).isEqualTo("[\"cron 0 0 0 29 2 *\"]");
+                    assertThat(job.path("nextRun").asString()).contains("-02-2");
+                    assertThat(job.path("lastRun").path("cause").asString()).isEqualTo("manual");
+                    assertThat(job.path("history").findValuesAsString("instance"))
+                            .containsOnly("worker");
+                    assertThat(job.path("history").findValuesAsString("outcome"))
+                            .containsExactly("succeeded", "failed", "failed", "failed");
+                }));
+        assertThat(worker.getBean(AuditedApplication.class).auditedTypes())
+                .hasSize(7)
+                .endsWith("COORDINATION_ACTION", "JOB_RUN_REQUESTED", "JOB_RUN_REQUESTED");
+        assertThat(EndpointRequest.send(port(web), "POST", "runjob", "{}").statusCode())
+                .isEqualTo(404);
+    }
+
+    @Test
+    void aPageWithoutJobsAndActionsListsFiveHundredJobsOfAnotherInstance() throws Exception {
+        ConfigurableApplicationContext web = start("web", List.of());
+        assertThat(get(web, "coordinationpage").has("scheduledJobs")).isFalse();
+        assertThat(get(web, "coordination").has("scheduledJobs")).isFalse();
+        ConfigurableApplicationContext worker = start("worker", List.of(), "--coordination.page.actions=true");
+
+        for (int number = 0; number < 500; number++) {
+            Object unused = worker.getBean(JobRegistry.class)
+                    .add(
+                            "export [" + UUID.randomUUID() + "]",
+                            JobSettings.of(Duration.ofSeconds(30)),
+                            new Schedule.FixedRate(Duration.ofDays(1)),
+                            Duration.ofHours(1),
+                            firing -> {});
+        }
+
+        JsonNode listed = awaitPage(
+                web, page -> assertThat(page.at("/scheduledJobs/jobs")).hasSize(500));
+        assertThat(listed.at("/scheduledJobs/complete").asBoolean()).isTrue();
+        assertThat(listed.findValues("action")).allMatch(JsonNode::isNull);
+        JsonNode section = get(worker, "coordination").path("scheduledJobs");
+        assertThat(section.path("total").asInt()).isEqualTo(500);
+        assertThat(section.path("jobs")).hasSize(100);
+    }
+
+    @Test
+    void aMissingTableIsReported() throws Exception {
+        start("old", List.of());
+        ConfigurableApplicationContext web =
+                start("web", List.of(Invoices.class), "--coordination.jdbc.initialize-schema=never");
+
+        awaitPage(web, page -> assertThat(sentences(page)).containsExactly("The ticks of jobs are not shared by web."));
+        JsonNode section = get(web, "coordination").path("scheduledJobs");
+        assertThat(section.path("warning").asString()).contains("job.sql");
+        assertThat(section.path("jobs")).hasSize(1);
+    }
+
+    private ConfigurableApplicationContext start(String node, List<Class<?>> jobs, String... arguments) {
+        running.push(new SpringApplicationBuilder(AuditedApplication.class)
+                .sources(jobs.toArray(Class<?>[]::new))
+                .properties(
+                        "server.port=0",
+                        "spring.application.name=" + application,
+                        "spring.datasource.url=jdbc:h2:mem:" + application + ";DB_CLOSE_DELAY=-1",
+                        "coordination.store=jdbc",
+                        "coordination.peers.direct=false",
+                        "coordination.node-id=" + node,
+                        "management.endpoints.web.exposure.include=*")
+                .run(arguments));
+        return running.element();
+    }
+
+    /** Returns the page that has met the condition, with the history of the odd job. */
+    private static JsonNode awaitPage(ConfigurableApplicationContext instance, Consumer<JsonNode> condition) {
+        AtomicReference<JsonNode> page = new AtomicReference<>();
+        eventually(() -> {
+            page.set(get(instance, "coordinationpage?job=" + URLEncoder.encode(ODD_NAME, StandardCharsets.UTF_8)));
+            condition.accept(page.get());
+        });
+        return Objects.requireNonNull(page.get());
+    }
+
+    private static List<String> sentences(JsonNode page) {
+        return page.path("problems").findValuesAsString("sentence");
+    }
+
+    private static String act(ConfigurableApplicationContext instance, JsonNode action) throws Exception {
+        return EndpointRequest.post(port(instance), "coordinationpage", action.toString())
+                .path("outcome")
+                .asString();
+    }
+
+    private static JsonNode run(ConfigurableApplicationContext instance, String job) throws Exception {
+        return EndpointRequest.post(port(instance), "runjob", "{\"name\": \"" + job + "\"}");
+    }
+
+    private static JsonNode get(ConfigurableApplicationContext instance, String endpoint) throws Exception {
+        return EndpointRequest.json(EndpointRequest.send(port(instance), "GET", endpoint, ""));
+    }
+
+    private static int port(ConfigurableApplicationContext instance) {
+        return instance.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
+    }
+
+    private static double gauge(ConfigurableApplicationContext instance, String name) {
+        return instance.getBean(MeterRegistry.class)
+                .get("coordination.job." + name)
+                .tag("name", ODD_NAME)
+                .gauge()
+                .value();
+    }
+
+    @EnableScheduling
+    static class Invoices {
+
+        @Scheduled(cron = "0 0 0 29 2 *")
+        @SchedulerLock(name = "invoices")
+        public void send() {}
+    }
+
+    public static class Billing {
+
+        private volatile boolean isBroken = true;
+
+        public String getTenant() {
+            return "<b>north</b> & süd";
+        }
+
+        public void repair() {
+            isBroken = false;
+        }
+
+        @Scheduled(cron = "0 0 0 29 2 *")
+        @SchedulerLock(name = "billing", key = "target.tenant")
+        public void bill() {
+            if (isBroken) {
+                throw new IllegalStateException("The bank is down");
+            }
+        }
+    }
+}

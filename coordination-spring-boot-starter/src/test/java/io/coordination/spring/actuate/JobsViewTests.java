@@ -1,0 +1,77 @@
+package io.coordination.spring.actuate;
+
+import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.job.Ending;
+import io.coordination.spring.actuate.JobsReport.JobRow;
+import io.coordination.spring.actuate.JobsReport.RunRow;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class JobsViewTests {
+
+    private static final Ending SUCCESS = new Ending.Ran(null);
+
+    private final JobsInVirtualTime instance = new JobsInVirtualTime();
+    private final JobsView view = new JobsView(instance.jobs, instance.time, true);
+
+    @Test
+    void onlyChangedHistoriesAndAFewOthersAreReadAgain() {
+        IntStream.range(100, 200).forEach(number -> instance.add("job-" + number, SUCCESS));
+        instance.time.advance(Duration.ofSeconds(1));
+        JobsQuery query = new JobsQuery(instance.jobs);
+        assertThat(query.read()).hasSize(100);
+        instance.historiesRead.clear();
+
+        assertThat(query.read().values()).allMatch(job -> job.history().size() == 1);
+        assertThat(instance.historiesRead).hasSize(16);
+
+        instance.time.advance(Duration.ofMinutes(1));
+        assertThat(query.read().values()).allMatch(job -> job.history().size() == 2);
+    }
+
+    @Test
+    void unchangedHistoriesAreReadAgainInTurn() {
+        IntStream.range(100, 140).forEach(number -> instance.add("job-" + number, SUCCESS));
+        instance.time.advance(Duration.ofSeconds(1));
+        JobsQuery query = new JobsQuery(instance.jobs);
+        assertThat(query.read()).hasSize(40);
+        instance.historiesRead.clear();
+
+        IntStream.range(0, 3).forEach(number -> query.read());
+
+        assertThat(instance.historiesRead).containsAll(instance.jobs.names());
+    }
+
+    @Test
+    void theLimitDoesNotHideAJobThatKeepsFailing() {
+        instance.add("archive", SUCCESS);
+        instance.add("reminders", new Ending.Ran(new IllegalStateException()));
+        instance.time.advance(Duration.ofSeconds(150));
+
+        assertThat(report(1).jobs()).extracting(JobRow::name).containsExactly("reminders");
+    }
+
+    @Test
+    void aJobBecomesOverdueAndKeepsItsHistoryWhileTheStoreIsAway() {
+        instance.add("archive", SUCCESS);
+        instance.time.advance(Duration.ofSeconds(1));
+        eventually(() -> assertThat(report(1).problem()).isNull());
+
+        instance.setStoreAway(true);
+        instance.time.advance(Duration.ofMinutes(3));
+
+        eventually(() -> assertThat(report(1).problem())
+                .isEqualTo("The store call has failed: java.lang.IllegalStateException"));
+        JobRow job = report(1).jobs().get(0);
+        assertThat(job.overdue()).isTrue();
+        assertThat(job.history()).extracting(RunRow::outcome).containsExactly("succeeded");
+    }
+
+    private JobsReport report(int maximum) {
+        return Objects.requireNonNull(view.report(null, maximum));
+    }
+}
