@@ -1,11 +1,16 @@
 package io.coordination.spring.autoconfigure;
 
+import io.coordination.channel.Channel;
 import io.coordination.jdbc.JdbcJobStore;
 import io.coordination.jdbc.JobTable;
 import io.coordination.job.JobRegistry;
 import io.coordination.job.JobStore;
 import io.coordination.job.LocalJobStore;
 import io.coordination.lock.DistributedLockManager;
+import io.coordination.peer.PeerGroup;
+import io.coordination.peer.PeerLeaseStore;
+import io.coordination.peer.PeerState;
+import io.coordination.peerjob.PeerJobStore;
 import io.coordination.redis.RedisJobStore;
 import io.coordination.runtime.SecureNonces;
 import io.coordination.runtime.SystemScheduler;
@@ -34,6 +39,7 @@ import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -139,6 +145,21 @@ public final class JobsAutoConfiguration {
         @ConditionalOnMissingBean
         JobStore coordinationJobStore(RedisConnections redis) {
             return new RedisJobStore(redis.dedicated(), redis.prefix);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnBean({PeerLeaseStore.class, PeerGroup.class})
+    @ConditionalOnSingleCandidate(Channel.class)
+    static class Voters {
+
+        /** Not lazy: a voter without jobs keeps those of the others, and must have its receiver before its links open. */
+        @Bean
+        @Lazy(false)
+        @ConditionalOnMissingBean
+        JobStore coordinationJobStore(OwnProcess own, PeerGroup group, Channel channel, PeerLeaseStore leases) {
+            return new PeerJobStore(
+                    own.id(), group, channel, () -> leases.state() == PeerState.READY, TIME, new SystemScheduler(TIME));
         }
     }
 

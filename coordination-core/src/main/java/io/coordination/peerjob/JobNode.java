@@ -1,0 +1,200 @@
+package io.coordination.peerjob;
+
+import io.coordination.ProcessId;
+import io.coordination.peerjob.JobMessage.Kind;
+import io.coordination.time.Alarm;
+import io.coordination.time.Moment;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+
+/** One process: its replica, and the sending, repeating and timing out of its proposals. Pure, and not safe for threads. Call {@link #tick} after each step. */
+final class JobNode {
+
+    /** Further proposals wait, so that many jobs do not fill the lanes of the links. */
+    private static final int WINDOW = 64;
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final long RETRY = Duration.ofMillis(250).toNanos();
+    private static final long POLL = Duration.ofMillis(50).toNanos();
+    private static final long SHORTEST_PAUSE = Duration.ofMillis(1).toNanos();
+
+    /** A proposal with its timers. */
+    private static final class Call {
+        final Proposal proposal;
+        long deadline;
+        long retryAt = Long.MIN_VALUE;
+        long sentAt;
+        int needed;
+
+        Call(Proposal proposal, long deadline) {
+            this.proposal = proposal;
+            this.deadline = deadline;
+        }
+    }
+
+    /** The latest known incarnation of each voter. Each message carries them. */
+    final Map<String, Long> incarnations = new HashMap<>();
+
+    private final ProcessId self;
+    private final BooleanSupplier canLock;
+    private final BiConsumer<String, JobMessage> outbox;
+    private final Replica replica = new Replica();
+    private final Recovery recovery;
+    private final Queue<Call> waiting = new ArrayDeque<>();
+    private final Map<Long, Call> byRound = new LinkedHashMap<>();
+    private Voters voters;
+    private long rounds;
+    private long concludedAt = Long.MIN_VALUE;
+    private boolean isInUse;
+
+    JobNode(
+            ProcessId self,
+            Voters voters,
+            Duration patience,
+            BooleanSupplier canLock,
+            BiConsumer<String, JobMessage> outbox) {
+        this.self = self;
+        this.voters = voters;
+        this.canLock = canLock;
+        this.outbox = outbox;
+        this.recovery = new Recovery(self, voters.all(), patience, replica, outbox);
+        heardOf(self.nodeId(), self.incarnation());
+    }
+
+    /** Whether this process has had a call or a message. Until then it sends nothing. */
+    boolean isInUse() {
+        return isInUse;
+    }
+
+    void see(Voters value) {
+        voters = value;
+    }
+
+    void submit(Proposal proposal, long now) {
+        isInUse = true;
+        waiting.add(new Call(proposal, now + TIMEOUT.toNanos()));
+    }
+
+    void received(ProcessId from, JobWire.Bundle bundle, Moment now) {
+        isInUse = true;
+        bundle.incarnations().forEach(this::heardOf);
+        for (JobMessage message : bundle.messages()) {
+            if (message.kind() == Kind.COPY) {
+                outbox.accept(from.nodeId(), replica.page(message));
+            } else if (message.kind().isRequest()) {
+                // A sender with another list of voters may take a worker for a voter
+                if (recovery.isDone() && (voters.all().contains(self.nodeId()) || from.equals(self))) {
+                    outbox.accept(from.nodeId(), replica.answer(message));
+                }
+            } else if (message.asker() == self.incarnation()) {
+                answered(from, message, now);
+            }
+        }
+    }
+
+    private void heardOf(String node, long incarnation) {
+        if (voters.all().contains(node)) {
+            incarnations.merge(node, incarnation, Math::max);
+        }
+    }
+
+    private boolean isReplaced(ProcessId voter) {
+        return voter.incarnation() < incarnations.getOrDefault(voter.nodeId(), 0L);
+    }
+
+    private void answered(ProcessId from, JobMessage answer, Moment now) {
+        if (answer.kind() == Kind.PAGE) {
+            recovery.received(from.nodeId(), answer);
+            return;
+        }
+        Call call = byRound.get(answer.round());
+        if (call == null || call.proposal.result.isDone()) {
+            return;
+        }
+        if (call.proposal.answered(from, answer, call.needed, this::isReplaced, now)) {
+            byRound.remove(answer.round());
+            send(call, now.nanos());
+        } else if (call.proposal.result.isDone()) {
+            concludedAt = now.nanos();
+        } else if (call.proposal.isContested()) {
+            call.retryAt = Math.min(call.retryAt, now.nanos() + pause(call, now.nanos()));
+        }
+    }
+
+    /** A few round trips, more with each attempt, and different for each process, so that one writer gets through. */
+    private long pause(Call call, long now) {
+        long trip = Math.max(SHORTEST_PAUSE, now - call.sentAt);
+        long spread = trip << Math.min(call.proposal.attempts() + 1, 6);
+        long chance = (self.hashCode() + now) * 0x9E3779B97F4A7C15L >>> 1;
+        return 2 * trip + chance % Math.min(spread, RETRY);
+    }
+
+    /** Returns the time of the next call. */
+    long tick(long now) {
+        if (!isInUse) {
+            return Alarm.NEVER;
+        }
+        long due = recovery.tick(voters, now);
+        byRound.values().removeIf(call -> hasEnded(call, now));
+        while (byRound.size() < WINDOW && !waiting.isEmpty()) {
+            Call call = waiting.remove();
+            // The wait for the window does not count while the voters answer
+            call.deadline = Math.max(call.deadline, concludedAt + TIMEOUT.toNanos());
+            if (!hasEnded(call, now)) {
+                byRound.put(++rounds, call);
+            }
+        }
+        for (Long round : List.copyOf(byRound.keySet())) {
+            Call call = byRound.get(round);
+            if (call != null) {
+                attemptIfDue(round, call, now);
+                due = Math.min(due, Math.min(call.retryAt, call.deadline));
+            }
+        }
+        return due;
+    }
+
+    private void attemptIfDue(long round, Call call, long now) {
+        if (call.retryAt > now) {
+            return;
+        }
+        // An instance that cannot take the lock of a job would claim its ticks in vain
+        if (voters.targets().size() < voters.needed() || !canLock.getAsBoolean()) {
+            call.retryAt = now + POLL;
+            return;
+        }
+        byRound.remove(round);
+        call.proposal.begin();
+        send(call, now);
+    }
+
+    private void send(Call call, long now) {
+        JobMessage request = call.proposal.request(self.incarnation(), ++rounds);
+        byRound.put(request.round(), call);
+        call.needed = voters.needed();
+        call.sentAt = now;
+        call.retryAt = now + RETRY * call.proposal.attempts();
+        voters.targets().forEach(voter -> outbox.accept(voter, request));
+    }
+
+    private boolean hasEnded(Call call, long now) {
+        if (call.deadline <= now && !call.proposal.result.isDone()) {
+            call.proposal.fail(
+                    canLock.getAsBoolean()
+                            ? voters.quorum() + " of the voters " + voters.all() + " must answer for the job \""
+                                    + call.proposal.name + "\", but have not done so within " + TIMEOUT.toSeconds()
+                                    + " s. Reachable: " + voters.reachable() + ". Check that the others run."
+                                    + " A voter that has just started answers when it has copied their jobs."
+                            : "This instance uses no jobs until it can take locks. After a start, wait for the"
+                                    + " other voters, or for coordination.peers.grant to pass.");
+        }
+        return call.proposal.result.isDone();
+    }
+}

@@ -1,0 +1,116 @@
+package io.coordination.peerjob;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.coordination.ProcessId;
+import io.coordination.channel.Body;
+import io.coordination.channel.MalformedMessageException;
+import io.coordination.channel.WireReader;
+import io.coordination.channel.WireWriter;
+import io.coordination.job.JobStore;
+import io.coordination.peerjob.JobMessage.Kind;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The messages about jobs as bytes; see {@code docs/wire.md}. */
+final class JobWire {
+
+    static final int LONGEST_NAME = 2_000;
+    static final int LONGEST_STATE = 32_000;
+
+    /** The bytes for the jobs of one body. The longest job fits, and so do the incarnations of 15 voters beside it. */
+    static final int ROOM = 56_000;
+
+    private static final int MAXIMUM_VOTERS = 15;
+
+    /** The content of one body. Without messages, it tells a voter that there are jobs to copy. */
+    record Bundle(Map<String, Long> incarnations, List<JobMessage> messages) {}
+
+    private JobWire() {}
+
+    /** Includes the fields of a message. */
+    static int maximumSize(StoredJob job) {
+        return 3 * job.name().length() + job.row().state().length() + job.history().length() + 256;
+    }
+
+    /** Returns at least one body. Each has all incarnations. */
+    static List<Body> write(Bundle bundle) {
+        List<Body> bodies = new ArrayList<>();
+        WireWriter out = begin(bundle);
+        for (JobMessage message : bundle.messages()) {
+            int size = message.jobs().stream().mapToInt(JobWire::maximumSize).sum();
+            if (out.length() + size > ROOM && out.length() > begin(bundle).length()) {
+                bodies.add(out.body());
+                out = begin(bundle);
+            }
+            write(out, message);
+        }
+        bodies.add(out.body());
+        return bodies;
+    }
+
+    private static WireWriter begin(Bundle bundle) {
+        WireWriter out = new WireWriter();
+        out.number(bundle.incarnations().size(), MAXIMUM_VOTERS);
+        bundle.incarnations().forEach((voter, incarnation) -> {
+            out.text(voter, ProcessId.LONGEST_NODE_ID);
+            out.signed(incarnation);
+        });
+        return out;
+    }
+
+    private static void write(WireWriter out, JobMessage message) {
+        out.octet(message.kind().ordinal());
+        out.signed(message.asker());
+        out.signed(message.round());
+        out.number(message.jobs().size(), ROOM);
+        for (StoredJob job : message.jobs()) {
+            out.text(job.name(), LONGEST_NAME);
+            out.signed(job.promised());
+            out.signed(job.accepted());
+            out.signed(job.row().version());
+            out.bytes(job.row().state().getBytes(US_ASCII));
+            out.bytes(job.history().getBytes(US_ASCII));
+            out.number(job.writes().size(), StoredJob.MAXIMUM_WRITES);
+            job.writes().forEach(ballot -> out.near(ballot, job.accepted()));
+        }
+    }
+
+    static Bundle read(Body body) throws MalformedMessageException {
+        WireReader in = new WireReader(body) {};
+        Map<String, Long> incarnations = new HashMap<>();
+        for (int left = in.count(MAXIMUM_VOTERS, 1); left > 0; left--) {
+            incarnations.put(in.text(ProcessId.LONGEST_NODE_ID), in.signed());
+        }
+        List<JobMessage> messages = new ArrayList<>();
+        while (in.hasMore()) {
+            Kind kind = Kind.values()[in.choice(Kind.PAGE.ordinal())];
+            long asker = in.signed();
+            long round = in.signed();
+            List<StoredJob> jobs = new ArrayList<>();
+            for (int left = in.count(ROOM, 1); left > 0; left--) {
+                jobs.add(job(in));
+            }
+            if (kind != Kind.PAGE && jobs.size() != 1) {
+                throw in.malformed("a message of the kind " + kind + " must have one job");
+            }
+            messages.add(new JobMessage(kind, asker, round, jobs));
+        }
+        return new Bundle(incarnations, messages);
+    }
+
+    private static StoredJob job(WireReader in) throws MalformedMessageException {
+        String name = in.text(LONGEST_NAME);
+        long promised = in.signed();
+        long accepted = in.signed();
+        JobStore.Row row = new JobStore.Row(in.signed(), new String(in.bytes(LONGEST_STATE), US_ASCII));
+        String history = new String(in.bytes(JobStore.HISTORY_LENGTH), US_ASCII);
+        List<Long> writes = new ArrayList<>();
+        for (int left = in.count(StoredJob.MAXIMUM_WRITES, 1); left > 0; left--) {
+            writes.add(in.near(accepted));
+        }
+        return new StoredJob(name, promised, accepted, row, history, writes);
+    }
+}

@@ -1,0 +1,233 @@
+package io.coordination.peerjob;
+
+import io.coordination.ProcessId;
+import io.coordination.channel.Body;
+import io.coordination.channel.Channel;
+import io.coordination.channel.Destination;
+import io.coordination.channel.Lane;
+import io.coordination.channel.MalformedMessageException;
+import io.coordination.channel.Member;
+import io.coordination.channel.MemberChange;
+import io.coordination.job.JobStore;
+import io.coordination.peer.PeerGroup;
+import io.coordination.peerjob.JobMessage.Kind;
+import io.coordination.peerjob.JobWire.Bundle;
+import io.coordination.peerjob.Proposal.Result;
+import io.coordination.runtime.LogText;
+import io.coordination.runtime.Stepper;
+import io.coordination.time.Scheduler;
+import io.coordination.time.TimeSource;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps jobs in the memory of a majority of the voters. Reads and changes are linearizable while a majority runs, is linked, and has copied the jobs after
+ * its start. Otherwise calls fail after 2 s, and the latest changes may be lost. All are lost when all voters stop together.
+ *
+ * <p>Each voter needs this store, also one without jobs. It sends nothing until an instance uses a job.
+ */
+public final class PeerJobStore implements JobStore {
+
+    static final Destination DESTINATION = new Destination("jobs");
+
+    private final ProcessId self;
+    private final PeerGroup group;
+    private final Channel channel;
+    private final TimeSource time;
+    private final Stepper stepper;
+
+    // Guarded by the stepper
+    private final Map<String, List<JobMessage>> outgoing = new TreeMap<>();
+    private final JobNode node;
+
+    private volatile Voters voters;
+
+    /**
+     * Must be created before the channel opens its links.
+     *
+     * @param canLock whether this process may ask for leases now; calls wait for that. Must not block
+     * @param scheduler ends the calls that time out, so it must run for as long as the store is called
+     */
+    public PeerJobStore(
+            ProcessId self,
+            PeerGroup group,
+            Channel channel,
+            BooleanSupplier canLock,
+            TimeSource time,
+            Scheduler scheduler) {
+        this.self = self;
+        this.group = group;
+        this.channel = channel;
+        this.time = time;
+        this.voters = lookAtVoters();
+        this.node = new JobNode(self, voters, group.longestGrant(), canLock, (to, message) -> outgoingTo(to)
+                .add(message));
+        this.stepper = new Stepper(time, scheduler, this::settle);
+        channel.receive(DESTINATION, this::received);
+        var unused = channel.watch(this::changed);
+    }
+
+    @Override
+    public Rows read(List<String> jobs) {
+        Map<String, Row> rows = read(jobs, Kind.READ, StoredJob::row);
+        return new Rows(now(), rows);
+    }
+
+    @Override
+    public Map<String, String> histories(List<String> jobs) {
+        return read(jobs, Kind.READ_HISTORY, StoredJob::history);
+    }
+
+    private <T> Map<String, T> read(List<String> jobs, Kind kind, Function<StoredJob, T> part) {
+        return await(jobs.stream().distinct().map(job -> new Proposal(job, kind, null)).toList()).stream()
+                .map(Result::job)
+                .filter(job -> job.row().version() != 0)
+                .collect(Collectors.toMap(StoredJob::name, part));
+    }
+
+    @Override
+    public Set<String> replace(List<Change> changes) {
+        changes.forEach(change -> requireAtMost(JobWire.LONGEST_STATE, "state", change.job(), change.next().state()));
+        return await(changes.stream().map(change -> new Proposal(change.job(), Kind.READ, change)).toList()).stream()
+                .filter(Result::isWritten)
+                .map(result -> result.job().name())
+                .collect(Collectors.toSet());
+    }
+
+    private List<Result> await(List<Proposal> proposals) {
+        proposals.forEach(proposal -> requireSendable(proposal.name));
+        submit(proposals);
+        try {
+            return proposals.stream().map(proposal -> proposal.result.join()).toList();
+        } catch (CompletionException failure) {
+            proposals.forEach(proposal -> proposal.result.cancel(false));
+            throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
+        }
+    }
+
+    /** Does not block. */
+    void submit(List<Proposal> proposals) {
+        stepper.act(now -> proposals.forEach(proposal -> node.submit(proposal, now)));
+    }
+
+    private static void requireSendable(String job) {
+        requireAtMost(JobWire.LONGEST_NAME, "name", job, job);
+        if (job.isEmpty() || !StandardCharsets.UTF_8.newEncoder().canEncode(job)) {
+            throw new IllegalArgumentException(
+                    "The name of a job must not be empty or have half surrogate pairs: \"" + LogText.of(job) + "\"");
+        }
+    }
+
+    private static void requireAtMost(int longest, String part, String job, String text) {
+        if (text.length() > longest) {
+            throw new IllegalArgumentException("The " + part + " of the job \"" + LogText.of(job)
+                    + "\" must have at most " + longest + " characters, but has " + text.length() + ".");
+        }
+    }
+
+    @Override
+    public @Nullable String warning() {
+        Voters seen = voters;
+        return seen.dependsOnOutdated()
+                ? "The voters " + seen.outdated() + " keep no jobs, and the others are no majority. A tick may run"
+                        + " twice, and the history may be lost. Update all voters, and keep a minimumHold until then."
+                : null;
+    }
+
+    /** The median of the clocks of the linked voters, so that all instances follow the same one. */
+    Instant now() {
+        List<Duration> leads = new ArrayList<>();
+        for (Member member : channel.members()) {
+            Duration lead = member.clockDifference();
+            Duration trip = member.roundTrip();
+            if (group.voters().contains(member.node()) && lead != null && trip != null) {
+                // A slow ping explains a difference of up to half its round trip
+                leads.add(lead.abs().compareTo(trip.dividedBy(2)) > 0 ? lead : Duration.ZERO);
+            }
+        }
+        if (leads.isEmpty() || group.voters().contains(self.nodeId())) {
+            leads.add(Duration.ZERO);
+        }
+        leads.sort(null);
+        return Instant.EPOCH.plus(time.micros(), ChronoUnit.MICROS).plus(leads.get((leads.size() - 1) / 2));
+    }
+
+    private void changed(MemberChange change) {
+        String voter = change.now().node();
+        if (!group.voters().contains(voter)) {
+            return;
+        }
+        Voters seen = lookAtVoters();
+        voters = seen;
+        stepper.act(now -> {
+            node.see(seen);
+            if (node.isInUse() && change.linked() != null && seen.reachable().contains(voter)) {
+                // A voter without jobs of its own begins to copy with the first body, even an empty one
+                outgoingTo(voter);
+            }
+        });
+    }
+
+    private Voters lookAtVoters() {
+        // Asked before and after the members, so that a link that opens or ends meanwhile does not look outdated
+        Set<String> receivers =
+                group.voters().stream().filter(this::keepsJobs).collect(Collectors.toSet());
+        Set<String> reachable = new TreeSet<>(Set.of(self.nodeId()));
+        Set<String> outdated = new TreeSet<>();
+        for (Member member : channel.members()) {
+            if (member.linked() != null) {
+                boolean keepsJobs = receivers.contains(member.node()) || keepsJobs(member.node());
+                (keepsJobs ? reachable : outdated).add(member.node());
+            }
+        }
+        reachable.retainAll(group.voters());
+        outdated.retainAll(group.voters());
+        return new Voters(self.nodeId(), group.voters(), reachable, outdated);
+    }
+
+    private boolean keepsJobs(String voter) {
+        return channel.hasReceiver(voter, DESTINATION);
+    }
+
+    private void received(ProcessId from, Body body) throws MalformedMessageException {
+        Bundle bundle = JobWire.read(body);
+        stepper.act(now -> node.received(from, bundle, time.now()));
+    }
+
+    private List<JobMessage> outgoingTo(String to) {
+        return outgoing.computeIfAbsent(to, key -> new ArrayList<>());
+    }
+
+    /** The messages of one step to one node share their bodies. */
+    private long settle(long now) {
+        long due = node.tick(now);
+        outgoing.forEach((to, messages) -> {
+            Bundle bundle = new Bundle(new HashMap<>(node.incarnations), messages);
+            stepper.afterwards(() -> send(to, bundle));
+        });
+        outgoing.clear();
+        return due;
+    }
+
+    private void send(String to, Bundle bundle) {
+        if (to.equals(self.nodeId())) {
+            stepper.act(now -> node.received(self, bundle, time.now()));
+        } else {
+            JobWire.write(bundle).forEach(body -> channel.send(to, Lane.DATA, DESTINATION, body));
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package io.coordination.peerjob;
+
+import io.coordination.ProcessId;
+import io.coordination.job.JobStore.Change;
+import io.coordination.peerjob.JobMessage.Kind;
+import io.coordination.time.Moment;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One read or compare-and-set of one job: a proposer of Paxos. Each attempt begins with a read, which disturbs no other writer. That is enough if a
+ * majority agrees and there is nothing to write. Otherwise it prepares a ballot, and has the latest content accepted, with its change if the version
+ * fits. Pure, and not safe for threads.
+ */
+final class Proposal {
+
+    /** The job as a majority has it, and whether the change was written. */
+    record Result(StoredJob job, boolean isWritten) {}
+
+    final String name;
+    final CompletableFuture<Result> result = new CompletableFuture<>();
+
+    private final Kind read;
+    private final @Nullable Change change;
+    private final Map<ProcessId, StoredJob> answers = new HashMap<>();
+
+    /** The ballots with which the change was sent. */
+    private final List<Long> tried = new ArrayList<>();
+
+    private Kind phase;
+    private StoredJob sent;
+    private int attempts;
+    private boolean isContested;
+
+    Proposal(String name, Kind read, @Nullable Change change) {
+        this.name = name;
+        this.read = read;
+        this.change = change;
+        this.phase = read;
+        this.sent = StoredJob.absent(name);
+    }
+
+    /** Begins an attempt. */
+    void begin() {
+        attempts++;
+        enter(read, StoredJob.absent(name));
+    }
+
+    JobMessage request(long asker, long round) {
+        return new JobMessage(phase, asker, round, List.of(sent));
+    }
+
+    int attempts() {
+        return attempts;
+    }
+
+    /** Whether the present request has met another writer. Further answers may still complete it. */
+    boolean isContested() {
+        return isContested;
+    }
+
+    /**
+     * Takes an answer to the present request, and returns whether there is a next request.
+     *
+     * @param isReplaced whether a voter has restarted, and may have forgotten its answer
+     */
+    boolean answered(ProcessId from, JobMessage answer, int needed, Predicate<ProcessId> isReplaced, Moment now) {
+        if (answer.kind() == Kind.FULL) {
+            fail("A voter keeps " + Replica.MAXIMUM_JOBS + " jobs, and has refused the job \"" + name
+                    + "\". Names of jobs must not change often. To forget removed jobs, stop all voters together.");
+        } else if (answer.kind() == Kind.NO) {
+            isContested = true;
+        } else {
+            answers.put(from, answer.job());
+        }
+        answers.keySet().removeIf(isReplaced);
+        if (answers.size() < needed) {
+            return false;
+        }
+        StoredJob latest = answers.values().stream().reduce(StoredJob::merge).orElseThrow();
+        if (phase == Kind.ACCEPT) {
+            conclude(sent);
+            return false;
+        }
+        return phase == Kind.PREPARE ? propose(latest) : prepareIfNeeded(latest, needed, now);
+    }
+
+    private boolean prepareIfNeeded(StoredJob latest, int needed, Moment now) {
+        // A voter with a higher promise may have only copied this content, and another writer may be replacing it
+        long agreeing = answers.values().stream()
+                .filter(job -> job.accepted() == latest.accepted() && job.promised() == job.accepted())
+                .count();
+        boolean isChosen = agreeing >= needed && tried.stream().allMatch(ballot -> ballot <= latest.accepted());
+        if (isChosen && !fits(latest)) {
+            conclude(latest);
+            return false;
+        }
+        if (!isChosen && attempts == 1) {
+            // Another writer is probably about to finish
+            isContested = true;
+            return false;
+        }
+        // Ballots follow the clock, so that the later content wins after voters have lost their memory
+        enter(Kind.PREPARE, StoredJob.absent(name).withPromise(Math.max(latest.promised() + 1, now.micros())));
+        return true;
+    }
+
+    private boolean propose(StoredJob latest) {
+        long ballot = sent.promised();
+        if (change != null && fits(latest)) {
+            tried.add(ballot);
+            enter(Kind.ACCEPT, latest.changedBy(change, ballot));
+        } else {
+            enter(Kind.ACCEPT, latest.withBallot(ballot));
+        }
+        return true;
+    }
+
+    private boolean fits(StoredJob job) {
+        return change != null && job.row().version() == change.expected();
+    }
+
+    private void enter(Kind next, StoredJob content) {
+        phase = next;
+        sent = content;
+        answers.clear();
+        isContested = false;
+    }
+
+    private void conclude(StoredJob chosen) {
+        List<Long> writes = chosen.writes();
+        boolean isWritten = writes.stream().anyMatch(tried::contains);
+        boolean mayBeForgotten = !tried.isEmpty()
+                && writes.size() == StoredJob.MAXIMUM_WRITES
+                && writes.get(writes.size() - 1) > tried.get(0);
+        if (!isWritten && mayBeForgotten) {
+            fail("The job \"" + name + "\" has changed too often to tell whether a change was written. Read it again.");
+        } else {
+            result.complete(new Result(chosen, isWritten));
+        }
+    }
+
+    void fail(String message) {
+        result.completeExceptionally(new IllegalStateException(message));
+    }
+}

@@ -1,0 +1,85 @@
+package io.coordination.peerjob;
+
+import io.coordination.ProcessId;
+import io.coordination.peerjob.JobMessage.Kind;
+import io.coordination.time.Alarm;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+/**
+ * Copies the jobs of all other voters into the replica of a voter that has started, and so has forgotten its promises. If a voter stays away, a majority
+ * is enough after a while. Pure, and not safe for threads.
+ */
+final class Recovery {
+
+    private static final long RETRY = Duration.ofMillis(250).toNanos();
+
+    /** The next page of one voter. */
+    private record Cursor(long page, String after, long askAt) {}
+
+    private final ProcessId self;
+    private final Replica replica;
+    private final BiConsumer<String, JobMessage> outbox;
+    private final long patience;
+    private final Map<String, Cursor> pending = new HashMap<>();
+    private long givesUpAt = Alarm.NEVER;
+
+    Recovery(
+            ProcessId self,
+            List<String> voters,
+            Duration patience,
+            Replica replica,
+            BiConsumer<String, JobMessage> outbox) {
+        this.self = self;
+        this.replica = replica;
+        this.outbox = outbox;
+        this.patience = patience.toNanos();
+        if (voters.contains(self.nodeId())) {
+            voters.forEach(voter -> pending.put(voter, new Cursor(0, "", Long.MIN_VALUE)));
+            pending.remove(self.nodeId());
+        }
+    }
+
+    boolean isDone() {
+        return pending.isEmpty();
+    }
+
+    /** Returns the time of the next call. The first call begins the recovery. */
+    long tick(Voters voters, long now) {
+        givesUpAt = Math.min(givesUpAt, now + patience);
+        pending.keySet().removeAll(voters.outdated());
+        long due = givesUpAt > now ? givesUpAt : Alarm.NEVER;
+        for (String voter : voters.reachable()) {
+            Cursor cursor = pending.computeIfPresent(voter, (key, next) -> askIfDue(voter, next, now));
+            due = cursor == null ? due : Math.min(due, cursor.askAt);
+        }
+        if (due == Alarm.NEVER && voters.all().size() - pending.size() >= voters.quorum()) {
+            pending.clear();
+        }
+        return isDone() ? Alarm.NEVER : due;
+    }
+
+    private Cursor askIfDue(String voter, Cursor cursor, long now) {
+        if (cursor.askAt > now) {
+            return cursor;
+        }
+        List<StoredJob> after = List.of(StoredJob.absent(cursor.after));
+        outbox.accept(voter, new JobMessage(Kind.COPY, self.incarnation(), cursor.page, after));
+        return new Cursor(cursor.page, cursor.after, now + RETRY);
+    }
+
+    void received(String voter, JobMessage page) {
+        Cursor cursor = pending.get(voter);
+        if (cursor == null || cursor.page != page.round()) {
+            return;
+        }
+        pending.remove(voter);
+        for (StoredJob job : page.jobs()) {
+            replica.adopt(job);
+            pending.put(voter, new Cursor(cursor.page + 1, job.name(), Long.MIN_VALUE));
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package io.coordination.peerjob;
+
+import io.coordination.ProcessId;
+import io.coordination.channel.PeerChannel;
+import io.coordination.channel.PeerChannelBuilder;
+import io.coordination.channel.Secret;
+import io.coordination.job.JobStore.Change;
+import io.coordination.job.JobStore.Rows;
+import io.coordination.peer.PeerGroup;
+import io.coordination.test.InMemoryNetwork;
+import io.coordination.test.VirtualTime;
+import io.coordination.time.Moment;
+import io.coordination.time.TimeSource;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The voters a, b and c, and workers with other names, over real links in virtual time. A message takes a millisecond. */
+final class LinkedVoters {
+
+    static final List<String> VOTERS = List.of("a", "b", "c");
+    static final Duration GRANT = Duration.ofSeconds(10);
+
+    private static final Duration SKEW = Duration.ofMinutes(10);
+    private static final PeerGroup GROUP = new PeerGroup(VOTERS, GRANT, SKEW, true);
+
+    final VirtualTime time = new VirtualTime();
+    final InMemoryNetwork network = new InMemoryNetwork(time, time, Duration.ofMillis(1), 100_000_000);
+    final Map<String, Duration> clockLeads = new HashMap<>();
+    final Set<String> unableToLock = new HashSet<>();
+
+    private final Map<String, PeerChannel> channels = new HashMap<>();
+    private final Map<String, PeerJobStore> stores = new HashMap<>();
+    private long starts;
+
+    void start(String... nodes) {
+        for (String node : nodes) {
+            ProcessId id = new ProcessId(node, ++starts);
+            PeerChannel channel = link(id);
+            stores.put(
+                    node, new PeerJobStore(id, GROUP, channel, () -> !unableToLock.contains(node), clock(node), time));
+            channel.start();
+        }
+        time.advance(Duration.ofSeconds(1));
+    }
+
+    /** As in release 0.2, which has no receiver for jobs. */
+    void startOutdated(String... nodes) {
+        for (String node : nodes) {
+            link(new ProcessId(node, ++starts)).start();
+        }
+    }
+
+    private PeerChannel link(ProcessId id) {
+        PeerChannel channel = new PeerChannelBuilder(id, network.transport(id.nodeId()), clock(id.nodeId()), time)
+                .members(VOTERS.stream().collect(Collectors.toMap(voter -> voter, InMemoryNetwork::address)))
+                .secret(Secret.of("a secret for tests only"))
+                .maxClockDifference(SKEW)
+                .build();
+        channels.put(id.nodeId(), channel);
+        return channel;
+    }
+
+    private TimeSource clock(String node) {
+        long lead = clockLeads.getOrDefault(node, Duration.ZERO).toNanos() / 1_000;
+        return () -> new Moment(time.nanos(), time.micros() + lead);
+    }
+
+    void stop(String... nodes) {
+        for (String node : nodes) {
+            channel(node).close();
+        }
+        time.advance(Duration.ofMillis(10));
+    }
+
+    PeerChannel channel(String node) {
+        return Objects.requireNonNull(channels.get(node));
+    }
+
+    PeerJobStore store(String node) {
+        return Objects.requireNonNull(stores.get(node));
+    }
+
+    Rows read(String node, List<String> jobs) {
+        return call(node, store -> store.read(jobs));
+    }
+
+    Set<String> replace(String node, List<Change> changes) {
+        return call(node, store -> store.replace(changes));
+    }
+
+    Map<String, String> histories(String node, List<String> jobs) {
+        return call(node, store -> store.histories(jobs));
+    }
+
+    /** Makes a blocking call on another thread, and lets time pass only while that thread waits. */
+    private <T> T call(String node, Function<PeerJobStore, T> call) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        Thread caller = new Thread(() -> {
+            try {
+                result.complete(call.apply(store(node)));
+            } catch (RuntimeException failure) {
+                result.completeExceptionally(failure);
+            }
+        });
+        caller.setDaemon(true);
+        caller.start();
+        while (caller.isAlive() && !Thread.currentThread().isInterrupted()) {
+            if (caller.getState() == Thread.State.WAITING) {
+                time.advance(Duration.ofMillis(1));
+            }
+            Thread.yield();
+        }
+        return Objects.requireNonNull(result.getNow(null), "The call has not returned.");
+    }
+}

@@ -1,0 +1,184 @@
+package io.coordination.peerjob;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.ProcessId;
+import io.coordination.job.JobStore.Change;
+import io.coordination.job.JobStore.Row;
+import io.coordination.peerjob.JobMessage.Kind;
+import io.coordination.peerjob.JobWire.Bundle;
+import io.coordination.peerjob.Proposal.Result;
+import io.coordination.test.VirtualTime;
+import io.coordination.time.Alarm;
+import io.coordination.time.Moment;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Voters and two workers read and change one job. Messages are lost, repeated and delayed, and one voter at a time restarts. Each change adds its number
+ * to the history, so the last history shows which changes were written.
+ */
+final class VoterWalk {
+
+    private static final int EVENTS = 300;
+    private static final long MILLISECOND = 1_000_000;
+
+    final List<String> written = new ArrayList<>();
+    final List<String> refused = new ArrayList<>();
+    int restarts;
+
+    private final Random random;
+    private final VirtualTime time = new VirtualTime();
+    private final List<String> voters;
+    private final Map<String, Node> nodes = new TreeMap<>();
+    private final Map<Long, String> writerOfVersion = new HashMap<>();
+    private final Set<String> seen = new TreeSet<>();
+    private final List<String> violations = new ArrayList<>();
+
+    /** With clocks that stand still, writers choose equal ballots. */
+    private final boolean clocksRun;
+
+    private long confirmedVersion;
+    private int changes;
+    private boolean hasFaults = true;
+
+    VoterWalk(long seed) {
+        random = new Random(seed * 0x9E3779B97F4A7C15L);
+        voters = List.of("a", "b", "c", "d", "e").subList(0, seed % 4 == 3 ? 4 + random.nextInt(2) : 3);
+        clocksRun = random.nextBoolean();
+        voters.forEach(voter -> nodes.put(voter, new Node(voter, 1)));
+        List.of("x", "y").forEach(worker -> nodes.put(worker, new Node(worker, 1)));
+    }
+
+    VoterWalk run() {
+        for (int event = 0; event < EVENTS; event++) {
+            Node node = List.copyOf(nodes.values()).get(random.nextInt(nodes.size()));
+            if (random.nextInt(3) == 0) {
+                restart(node);
+            } else if (!node.isCalling) {
+                node.call();
+            }
+            time.advance(Duration.ofMillis(random.nextInt(40)));
+        }
+        hasFaults = false;
+        time.advance(Duration.ofSeconds(5));
+        Proposal last = new Proposal("job", Kind.READ_HISTORY, null);
+        node("x").step(node -> node.submit(last, time.nanos()));
+        time.advance(Duration.ofSeconds(5));
+
+        assertThat(violations).withFailMessage(() -> violations.get(0)).isEmpty();
+        assertThat(last.result).withFailMessage("no answer after the faults").isCompleted();
+        List<String> history = List.of(last.result.join().job().history().split(" "));
+        assertThat(history).withFailMessage("a change was written twice").doesNotHaveDuplicates();
+        assertThat(history.containsAll(seen)).withFailMessage("a confirmed change is lost").isTrue();
+        assertThat(refused.stream().noneMatch(history::contains))
+                .withFailMessage("a refused change was written")
+                .isTrue();
+        return this;
+    }
+
+    private void restart(Node node) {
+        if (voters.stream().allMatch(voter -> node(voter).hasVoted)) {
+            Node next = new Node(node.id.nodeId(), node.id.incarnation() + 1);
+            nodes.put(node.id.nodeId(), next);
+            next.step(started -> started.received(next.id, new Bundle(Map.of(), List.of()), next.now()));
+            restarts++;
+        }
+    }
+
+    private Node node(String name) {
+        return Objects.requireNonNull(nodes.get(name));
+    }
+
+    private final class Node {
+
+        final ProcessId id;
+        final JobNode protocol;
+        final Alarm alarm = new Alarm(time, () -> {
+            step(node -> {});
+            return Alarm.NEVER;
+        });
+        final long skew = random.nextInt(100_000);
+        boolean hasVoted;
+        boolean isCalling;
+        long version;
+
+        Node(String name, long incarnation) {
+            id = new ProcessId(name, incarnation);
+            Voters all = new Voters(name, voters, new TreeSet<>(voters), Set.of());
+            protocol = new JobNode(id, all, Duration.ofHours(1), () -> true, this::send);
+        }
+
+        Moment now() {
+            return new Moment(time.nanos(), clocksRun ? time.micros() + skew : 0);
+        }
+
+        void step(Consumer<JobNode> step) {
+            if (node(id.nodeId()) == this) {
+                step.accept(protocol);
+                alarm.ringNoLaterThan(protocol.tick(time.nanos()));
+            }
+        }
+
+        void send(String to, JobMessage message) {
+            hasVoted |= message.kind() == Kind.YES;
+            Bundle bundle = new Bundle(Map.copyOf(protocol.incarnations), List.of(message));
+            int copies = !hasFaults ? 1 : random.nextInt(8) == 0 ? 2 * random.nextInt(2) : 1;
+            for (int i = 0; i < copies; i++) {
+                long delay = random.nextLong(hasFaults && random.nextInt(4) == 0 ? 200 * MILLISECOND : MILLISECOND);
+                time.at(time.nanos() + delay, () -> node(to).step(node -> node.received(id, bundle, node(to).now())));
+            }
+        }
+
+        void call() {
+            String number = String.valueOf(++changes);
+            long expected = random.nextBoolean() ? version : confirmedVersion;
+            Change change = random.nextInt(4) == 0
+                    ? null
+                    : new Change("job", expected, new Row(expected + 1, number), number + " ");
+            Proposal proposal = new Proposal("job", Kind.READ, change);
+            long atLeast = confirmedVersion;
+            isCalling = true;
+            var unused = proposal.result.whenComplete((result, failure) -> {
+                isCalling = false;
+                if (failure == null) {
+                    check(result, atLeast);
+                    if (change != null && result.isWritten()) {
+                        written.add(number);
+                        confirm(change.next());
+                    } else if (change != null) {
+                        refused.add(number);
+                    }
+                }
+            });
+            step(node -> node.submit(proposal, time.nanos()));
+        }
+
+        private void check(Result result, long atLeast) {
+            version = result.job().row().version();
+            if (version < atLeast) {
+                violations.add("a stale read: version " + version + " after " + atLeast);
+            }
+            if (version > 0) {
+                confirm(result.job().row());
+            }
+        }
+
+        private void confirm(Row row) {
+            confirmedVersion = Math.max(confirmedVersion, row.version());
+            seen.add(row.state());
+            if (!writerOfVersion.computeIfAbsent(row.version(), key -> row.state()).equals(row.state())) {
+                violations.add("two writers of version " + row.version());
+            }
+        }
+    }
+}

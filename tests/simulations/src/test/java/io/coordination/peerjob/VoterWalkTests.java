@@ -1,0 +1,69 @@
+package io.coordination.peerjob;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import io.coordination.Mutant;
+import io.coordination.Mutation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class VoterWalkTests {
+
+    private static final String LOST = "two writers.*|a stale read.*|a confirmed change is lost";
+
+    @Test
+    void eachVersionHasOneWriterAndNoConfirmedChangeIsLost() {
+        Long only = Long.getLong("walk.seed");
+        List<VoterWalk> walks = new ArrayList<>();
+        (only == null ? LongStream.range(0, Integer.getInteger("walk.seeds", 200)) : LongStream.of(only))
+                .forEach(seed -> assertThatCode(() -> walks.add(new VoterWalk(seed).run()))
+                        .as("seed %d", seed)
+                        .doesNotThrowAnyException());
+
+        assertThat(walks.stream().mapToInt(walk -> walk.written.size()).sum()).isGreaterThan(3 * walks.size());
+        assertThat(walks.stream().mapToInt(walk -> walk.refused.size()).sum()).isGreaterThan(3 * walks.size());
+        assertThat(walks.stream().mapToInt(walk -> walk.restarts).sum()).isGreaterThan(3 * walks.size());
+    }
+
+    static Stream<Mutation> mutations() {
+        return Stream.of(
+                new Mutation(
+                        "a ballot is promised twice",
+                        LOST,
+                        Mutant.of(Replica.class, "asked.promised() > own.promised()", "asked.promised() >= own.promised()")),
+                new Mutation(
+                        "a voter breaks its promise",
+                        LOST,
+                        Mutant.of(Replica.class, "asked.accepted() >= own.promised()", "asked.accepted() >= own.accepted()")),
+                new Mutation(
+                        "a voter answers before it has copied",
+                        LOST,
+                        Mutant.of(JobNode.class, "recovery.isDone() &&", "")),
+                new Mutation(
+                        "the answer of a replaced voter counts",
+                        LOST,
+                        Mutant.of(JobNode.class, "return voter.incarnation() <", "return false && voter.incarnation() <")),
+                new Mutation(
+                        "a copied content counts as chosen",
+                        LOST,
+                        Mutant.of(Proposal.class, "&& job.promised() == job.accepted()", "")),
+                new Mutation(
+                        "a writer does not find its interrupted change",
+                        "a refused change was written",
+                        Mutant.of(Proposal.class, "writes.stream().anyMatch(", "writes.stream().limit(1).anyMatch(")));
+    }
+
+    @Tag("mutations")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("mutations")
+    void aWeakenedRuleIsNoticed(Mutation mutation) {
+        mutation.assertNoticedWithin(2_000, seed -> new VoterWalk(seed).run());
+    }
+}
