@@ -10,20 +10,21 @@ import io.coordination.channel.WireWriter;
 import io.coordination.job.JobStore;
 import io.coordination.peerjob.JobMessage.Kind;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** The messages about jobs as bytes; see {@code docs/wire.md}. */
 final class JobWire {
 
-    static final int LONGEST_NAME = 2_000;
+    static final int LONGEST_NAME = 4_000;
     static final int LONGEST_STATE = 32_000;
 
     /** The bytes for the jobs of one body. The longest job fits, and so do the incarnations of 15 voters beside it. */
     static final int ROOM = 56_000;
 
     private static final int MAXIMUM_VOTERS = 15;
+    private static final List<Kind> KINDS = List.of(Kind.values());
 
     /** The content of one body. Without messages, it tells a voter that there are jobs to copy. */
     record Bundle(Map<String, Long> incarnations, List<JobMessage> messages) {}
@@ -32,7 +33,10 @@ final class JobWire {
 
     /** Includes the fields of a message. */
     static int maximumSize(StoredJob job) {
-        return 3 * job.name().length() + job.row().state().length() + job.history().length() + 256;
+        return 3 * job.name().length()
+                + job.row().state().length()
+                + job.history().length()
+                + 256;
     }
 
     /** Returns at least one body. Each has all incarnations. */
@@ -54,7 +58,7 @@ final class JobWire {
     private static WireWriter begin(Bundle bundle) {
         WireWriter out = new WireWriter();
         out.number(bundle.incarnations().size(), MAXIMUM_VOTERS);
-        bundle.incarnations().forEach((voter, incarnation) -> {
+        new TreeMap<>(bundle.incarnations()).forEach((voter, incarnation) -> {
             out.text(voter, ProcessId.LONGEST_NODE_ID);
             out.signed(incarnation);
         });
@@ -62,7 +66,7 @@ final class JobWire {
     }
 
     private static void write(WireWriter out, JobMessage message) {
-        out.octet(message.kind().ordinal());
+        out.octet(KINDS.indexOf(message.kind()));
         out.signed(message.asker());
         out.signed(message.round());
         out.number(message.jobs().size(), ROOM);
@@ -80,13 +84,17 @@ final class JobWire {
 
     static Bundle read(Body body) throws MalformedMessageException {
         WireReader in = new WireReader(body) {};
-        Map<String, Long> incarnations = new HashMap<>();
+        TreeMap<String, Long> incarnations = new TreeMap<>();
         for (int left = in.count(MAXIMUM_VOTERS, 1); left > 0; left--) {
-            incarnations.put(in.text(ProcessId.LONGEST_NODE_ID), in.signed());
+            String voter = in.text(ProcessId.LONGEST_NODE_ID);
+            if (incarnations.ceilingKey(voter) != null) {
+                throw in.malformed("the voters must be in ascending order");
+            }
+            incarnations.put(voter, in.signed());
         }
         List<JobMessage> messages = new ArrayList<>();
         while (in.hasMore()) {
-            Kind kind = Kind.values()[in.choice(Kind.PAGE.ordinal())];
+            Kind kind = KINDS.get(in.choice(KINDS.size() - 1));
             long asker = in.signed();
             long round = in.signed();
             List<StoredJob> jobs = new ArrayList<>();
@@ -105,12 +113,21 @@ final class JobWire {
         String name = in.text(LONGEST_NAME);
         long promised = in.signed();
         long accepted = in.signed();
-        JobStore.Row row = new JobStore.Row(in.signed(), new String(in.bytes(LONGEST_STATE), US_ASCII));
-        String history = new String(in.bytes(JobStore.HISTORY_LENGTH), US_ASCII);
+        JobStore.Row row = new JobStore.Row(in.signed(), ascii(in, LONGEST_STATE));
+        String history = ascii(in, JobStore.HISTORY_LENGTH);
         List<Long> writes = new ArrayList<>();
         for (int left = in.count(StoredJob.MAXIMUM_WRITES, 1); left > 0; left--) {
             writes.add(in.near(accepted));
         }
         return new StoredJob(name, promised, accepted, row, history, writes);
+    }
+
+    private static String ascii(WireReader in, int longest) throws MalformedMessageException {
+        String text = new String(in.bytes(longest), US_ASCII);
+        // Decoding replaces other bytes by this character
+        if (text.indexOf('\uFFFD') >= 0) {
+            throw in.malformed("a state or history must be ASCII");
+        }
+        return text;
     }
 }

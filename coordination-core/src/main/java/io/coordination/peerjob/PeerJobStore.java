@@ -74,8 +74,12 @@ public final class PeerJobStore implements JobStore {
         this.channel = channel;
         this.time = time;
         this.voters = lookAtVoters();
-        this.node = new JobNode(self, voters, group.longestGrant(), canLock, (to, message) -> outgoingTo(to)
-                .add(message));
+        this.node = new JobNode(
+                self,
+                voters,
+                group.longestGrant(),
+                canLock,
+                (to, message) -> outgoingTo(to).add(message));
         this.stepper = new Stepper(time, scheduler, this::settle);
         channel.receive(DESTINATION, this::received);
         var unused = channel.watch(this::changed);
@@ -93,7 +97,11 @@ public final class PeerJobStore implements JobStore {
     }
 
     private <T> Map<String, T> read(List<String> jobs, Kind kind, Function<StoredJob, T> part) {
-        return await(jobs.stream().distinct().map(job -> new Proposal(job, kind, null)).toList()).stream()
+        return await(jobs.stream()
+                        .distinct()
+                        .map(job -> new Proposal(job, kind, null))
+                        .toList())
+                .stream()
                 .map(Result::job)
                 .filter(job -> job.row().version() != 0)
                 .collect(Collectors.toMap(StoredJob::name, part));
@@ -101,8 +109,12 @@ public final class PeerJobStore implements JobStore {
 
     @Override
     public Set<String> replace(List<Change> changes) {
-        changes.forEach(change -> requireAtMost(JobWire.LONGEST_STATE, "state", change.job(), change.next().state()));
-        return await(changes.stream().map(change -> new Proposal(change.job(), Kind.READ, change)).toList()).stream()
+        changes.forEach(change -> requireAtMost(
+                JobWire.LONGEST_STATE, "state", change.job(), change.next().state()));
+        return await(changes.stream()
+                        .map(change -> new Proposal(change.job(), Kind.READ, change))
+                        .toList())
+                .stream()
                 .filter(Result::isWritten)
                 .map(result -> result.job().name())
                 .collect(Collectors.toSet());
@@ -184,8 +196,7 @@ public final class PeerJobStore implements JobStore {
 
     private Voters lookAtVoters() {
         // Asked before and after the members, so that a link that opens or ends meanwhile does not look outdated
-        Set<String> receivers =
-                group.voters().stream().filter(this::keepsJobs).collect(Collectors.toSet());
+        Set<String> receivers = group.voters().stream().filter(this::keepsJobs).collect(Collectors.toSet());
         Set<String> reachable = new TreeSet<>(Set.of(self.nodeId()));
         Set<String> outdated = new TreeSet<>();
         for (Member member : channel.members()) {

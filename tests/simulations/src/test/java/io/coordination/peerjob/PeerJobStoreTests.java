@@ -201,7 +201,7 @@ class PeerJobStoreTests {
 
         assertThat(cluster.replace("a", List.of(longest))).containsExactly(name);
         assertThatThrownBy(() -> cluster.store("a").read(List.of(name + "!")))
-                .hasMessageContaining("must have at most 2000 characters");
+                .hasMessageContaining("must have at most 4000 characters");
         assertThatThrownBy(() -> cluster.store("a")
                         .replace(List.of(new Change("job", 0, new Row(1, row.state() + "!"), ""))))
                 .hasMessageContaining("must have at most 32000 characters");
@@ -222,9 +222,9 @@ class PeerJobStoreTests {
     }
 
     @Test
-    void aDamagedBodyIsReadOrRefusedAsMalformed() throws MalformedMessageException {
+    void aDamagedBodyIsRefusedOrIsTheOnlyEncodingOfAnother() throws MalformedMessageException {
         StoredJob job = StoredJob.absent("job").changedBy(new Change("job", 0, new Row(7, "state"), "run\n"), 99);
-        Bundle bundle = new Bundle(Map.of("a", 5L), List.of(new JobMessage(Kind.ACCEPT, 5, 1, List.of(job))));
+        Bundle bundle = new Bundle(Map.of("a", 5L, "b", 6L), List.of(new JobMessage(Kind.ACCEPT, 5, 1, List.of(job))));
         byte[] bytes = JobWire.write(bundle).get(0).bytes();
         assertThat(JobWire.read(Body.of(bytes))).isEqualTo(bundle);
 
@@ -232,7 +232,8 @@ class PeerJobStoreTests {
         for (int i = 0; i < 2_000; i++) {
             byte[] damaged = Arrays.copyOf(bytes, 1 + random.nextInt(bytes.length + 3));
             damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
-            assertThat(catchThrowable(() -> JobWire.read(Body.of(damaged))))
+            Body body = Body.of(damaged);
+            assertThat(catchThrowable(() -> assertThat(JobWire.write(JobWire.read(body))).containsExactly(body)))
                     .matches(failure -> failure == null || failure instanceof MalformedMessageException);
         }
     }

@@ -51,10 +51,6 @@ class VoterWalkTests {
                         LOST,
                         Mutant.of(JobNode.class, "return voter.incarnation() <", "return false && voter.incarnation() <")),
                 new Mutation(
-                        "a copied content counts as chosen",
-                        LOST,
-                        Mutant.of(Proposal.class, "&& job.promised() == job.accepted()", "")),
-                new Mutation(
                         "a writer does not find its interrupted change",
                         "a refused change was written",
                         Mutant.of(Proposal.class, "writes.stream().anyMatch(", "writes.stream().limit(1).anyMatch(")));
@@ -65,5 +61,13 @@ class VoterWalkTests {
     @MethodSource("mutations")
     void aWeakenedRuleIsNoticed(Mutation mutation) {
         mutation.assertNoticedWithin(2_000, seed -> new VoterWalk(seed).run());
+    }
+
+    @Tag("mutations")
+    @Test
+    void aWitnessNoticesThatACopiedContentCountsAsChosen() {
+        Mutant mutant = Mutant.of(Proposal.class, "&& job.promised() == job.accepted()", "");
+        new Mutation("a copied content counts as chosen", "a read has returned it", mutant)
+                .assertNoticedWithin(1, seed -> new ProposalTests().aCopiedContentDoesNotCountAsChosen());
     }
 }
