@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param crashed the last run, if it has crashed
  * @param wasSkipped whether the last tick has found the lock busy
  * @param heldUntil the end of the minimum hold of the last run
- * @param lockLingersUntil until then, a busy lock may be left over from the last run
+ * @param lockLingersUntil until then, a busy lock may be left over from an earlier run
  */
 record JobState(
         Map<String, Instant> cursors,
@@ -49,7 +49,7 @@ record JobState(
 
     JobState withLingeringLock(Instant until) {
         return new JobState(
-                cursors, lastCronTick, running, crashed, lastSuccess, failures, wasSkipped, heldUntil, until);
+                cursors, lastCronTick, running, crashed, lastSuccess, failures, wasSkipped, heldUntil, Now.later(lockLingersUntil, until));
     }
 
     /** The tick to repeat; null if there is none. */

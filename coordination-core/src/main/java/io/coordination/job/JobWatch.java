@@ -104,6 +104,7 @@ final class JobWatch {
 
     void read(@Nullable Row row, Now now) {
         view.read(row, now);
+        timetable.missNoneAfter(now.time());
         isFresh = true;
         isStoreAway = false;
     }
@@ -164,6 +165,8 @@ final class JobWatch {
                     running.instance(),
                     name);
             JobRun crash = running.run(now.time(), Outcome.CRASHED, null);
+            // An instance that is only paused may still take the lock, and run
+            lingering = lingering.withLingeringLock(now.time().plus(running.maximumHold()));
             return write(lingering.after(running, crash, settings), JobText.of(crash), now);
         }
         lookAt = Math.min(now.nanos() + heartbeat, now.nanosAt(timetable.next(state, now)));

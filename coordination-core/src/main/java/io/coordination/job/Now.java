@@ -7,7 +7,7 @@ import java.time.Instant;
  * One moment on two clocks.
  *
  * @param nanos the monotonic clock of this process
- * @param time the clock of the store, in whole milliseconds, and never ahead of it
+ * @param time the clock of the store, in whole milliseconds. After a read, it is ahead of it by at most the time that the request took to arrive.
  */
 record Now(long nanos, Instant time) {
 

@@ -18,11 +18,10 @@ final class StoreClock {
         origin = Instant.EPOCH.plus(start.micros(), ChronoUnit.MICROS).minusNanos(start.nanos());
     }
 
-    /** Keeps an earlier estimate that fits this answer, so that one slow answer does not delay the next tick. */
+    /** Moves an earlier estimate only as far as this answer demands, so that one slow answer does not delay the next tick. */
     void answered(Instant storeTime, long sentAt, long receivedAt) {
         Instant earliest = storeTime.minusNanos(receivedAt);
-        boolean fits = isKnown && !origin.isAfter(storeTime.minusNanos(sentAt));
-        origin = fits ? Now.later(origin, earliest) : earliest;
+        origin = isKnown ? Now.earlier(Now.later(origin, earliest), storeTime.minusNanos(sentAt)) : earliest;
         isKnown = true;
     }
 

@@ -94,10 +94,14 @@ final class Timetable {
         missedUntil = Now.later(missedUntil, time);
     }
 
+    /** Before the first answer of the store, ticks were missed by a wall clock that may be ahead. */
+    void missNoneAfter(Instant time) {
+        missedUntil = Now.earlier(missedUntil, time);
+    }
+
     /** The state with a cursor for each cron schedule, so that a first tick can be missed too, and without useless cursors. */
     JobState prepared(JobState state, Now now) {
         Instant limit = now.time().plus(MAXIMUM_LEAD);
-        missedUntil = Now.earlier(missedUntil, now.time());
         Map<String, Instant> cursors = new HashMap<>(state.cursors());
         cursors.values().removeIf(limit::isBefore);
         cursors.entrySet().stream()
