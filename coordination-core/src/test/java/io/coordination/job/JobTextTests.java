@@ -1,0 +1,173 @@
+package io.coordination.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import io.coordination.job.JobRun.Outcome;
+import io.coordination.job.JobStore.Row;
+import io.coordination.job.JobTick.Cause;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class JobTextTests {
+
+    private static final String STATE = """
+            job 1000 2000 3 true 4000 5000
+            cursor c1f 6000
+            running 7000 CATCH_UP 2 node-a 8000 600000 owner 9 c1f
+            """;
+    private static final String RUN = "FAILED 7000 MANUAL 1 node-a 8000 250 java.io.IOException\n";
+
+    private final Random random = new Random(1);
+
+    @Test
+    void aStateSurvivesItsText() {
+        for (int i = 0; i < 500; i++) {
+            JobState state = state();
+            assertThat(read(JobText.of(state))).isEqualTo(state);
+        }
+    }
+
+    @Test
+    void storedTextsKeepTheirMeaning() {
+        JobTick tick = new JobTick(at(7000), Cause.CATCH_UP, 2);
+        Claim running = new Claim("owner", 9, "c1f", tick, "node-a", at(8000), Duration.ofMinutes(10));
+
+        assertThat(read(STATE))
+                .isEqualTo(new JobState(
+                        Map.of("c1f", at(6000)), at(1000), running, null, at(2000), 3, true, at(4000), at(5000)));
+        assertThat(JobText.history(RUN))
+                .containsExactly(new JobRun(
+                        new JobTick(at(7000), Cause.MANUAL, 1),
+                        "node-a",
+                        at(8000),
+                        Duration.ofMillis(250),
+                        Outcome.FAILED,
+                        "java.io.IOException"));
+    }
+
+    @Test
+    void linesAndWordsOfALaterReleaseAreIgnored() {
+        assertThat(read("paused true\n" + STATE.replace("\n", " more\n"))).isEqualTo(read(STATE));
+        assertThat(JobText.history(RUN.replace("FAILED", "POSTPONED") + RUN.replace("\n", " more\n")))
+                .isEqualTo(JobText.history(RUN));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\n", "job", "cursor c1f 6000\n", "job x 0 0 false 0 0\n", STATE + "crashed 1 SOON 1\n"})
+    void aDamagedStateCountsAsNone(String text) {
+        assertThat(read(text)).isEqualTo(JobState.EMPTY);
+    }
+
+    @Test
+    void noDamageMakesTheReaderThrow() {
+        List<String> damages = List.of("", " ", "\n", "-", "x", "\0", "ü", "9999999999999", "99999999999999999999");
+        for (int i = 0; i < 100; i++) {
+            StringBuilder text = new StringBuilder(STATE + RUN);
+            int at = random.nextInt(text.length());
+            text.replace(at, at + random.nextInt(8), damages.get(i % damages.size()));
+
+            assertThatCode(() -> List.of(read(text.toString()), JobText.history(text.toString())))
+                    .as("%s", text)
+                    .doesNotThrowAnyException();
+        }
+    }
+
+    @Test
+    void aHistoryHasTheFirstTwentyRunsOfItsText() {
+        List<JobRun> runs = Stream.generate(this::run).limit(25).toList();
+
+        assertThat(JobText.history(text(runs))).isEqualTo(runs.subList(0, 20));
+    }
+
+    @Test
+    void aCutHistoryHasItsCompleteLines() {
+        List<JobRun> runs = Stream.generate(this::run).limit(3).toList();
+        String text = text(runs);
+
+        for (int length = 0; length <= text.length(); length++) {
+            String cut = text.substring(0, length);
+            int lines = (int) cut.chars().filter(character -> character == '\n').count();
+            assertThat(JobText.history(cut)).isEqualTo(runs.subList(0, lines));
+        }
+    }
+
+    @Test
+    void twentyOfTheLongestLinesFitIntoAHistory() {
+        Instant late = Instant.parse("2250-01-01T00:00:00Z");
+        JobTick tick = new JobTick(late, Cause.CATCH_UP, JobSettings.MAXIMUM_RETRIES + 1);
+
+        for (Outcome outcome : Outcome.values()) {
+            JobRun run = new JobRun(tick, "n".repeat(999), late, Duration.ofDays(3_650), outcome, "E".repeat(999));
+            assertThat(JobText.of(run).repeat(20)).hasSizeLessThanOrEqualTo(JobStore.HISTORY_LENGTH);
+        }
+    }
+
+    @Test
+    void aNameBecomesOneAsciiWordAndKeepsItsEnd() {
+        JobRun run = new JobRun(tick(), "n".repeat(99) + "a b\nü-7", at(0), Duration.ZERO, Outcome.FAILED, "Größe");
+
+        assertThat(JobText.history(JobText.of(run))).singleElement().satisfies(read -> {
+            assertThat(read.instance()).endsWith("na?b??-7");
+            assertThat(read.failure()).isEqualTo("Gr??e");
+        });
+    }
+
+    private static JobState read(String text) {
+        return JobText.state("invoices", new Row(1, text));
+    }
+
+    private static String text(List<JobRun> runs) {
+        return runs.stream().map(JobText::of).collect(Collectors.joining());
+    }
+
+    private JobState state() {
+        Map<String, Instant> cursors = new HashMap<>();
+        random.ints(random.nextInt(4)).forEach(id -> cursors.put("c" + Integer.toHexString(id) + "+", time()));
+        return new JobState(
+                cursors,
+                time(),
+                random.nextBoolean() ? claim() : null,
+                random.nextBoolean() ? claim() : null,
+                time(),
+                random.nextInt(1_000),
+                random.nextBoolean(),
+                time(),
+                time());
+    }
+
+    private Claim claim() {
+        String schedule = random.nextBoolean() ? Claim.NO_SCHEDULE : "r1f";
+        return new Claim("o" + random.nextLong(), random.nextLong(), schedule, tick(), "node-a", time(), duration());
+    }
+
+    private JobRun run() {
+        Outcome outcome = Outcome.values()[random.nextInt(Outcome.values().length)];
+        return new JobRun(tick(), "node-b", time(), duration(), outcome, random.nextBoolean() ? "a.B$C" : null);
+    }
+
+    private JobTick tick() {
+        return new JobTick(time(), Cause.values()[random.nextInt(Cause.values().length)], random.nextInt(1, 102));
+    }
+
+    private Duration duration() {
+        return Duration.ofMillis(random.nextLong(10_000_000_000L));
+    }
+
+    private Instant time() {
+        return at(random.nextLong(4_000_000_000_000L));
+    }
+
+    private static Instant at(long millis) {
+        return Instant.ofEpochMilli(millis);
+    }
+}

@@ -1,0 +1,101 @@
+package io.coordination.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.time.Moment;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class StoreClockTests {
+
+    private static final long MILLISECOND = 1_000_000;
+
+    /** The time of the store when the monotonic clock was at zero. */
+    private static final Instant ORIGIN = Instant.parse("2026-01-01T00:00:00Z");
+
+    private final StoreClock clock = new StoreClock(new Moment(0, ORIGIN.toEpochMilli() * 1_000));
+
+    @Test
+    void itFollowsTheWallClockUntilTheStoreAnswers() {
+        StoreClock started = new StoreClock(new Moment(7 * MILLISECOND, 5_000_900));
+
+        assertThat(started.at(9 * MILLISECOND)).isEqualTo(new Now(9 * MILLISECOND, Instant.ofEpochMilli(5_002)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {-600_000, -1, 1, 600_000})
+    void theFirstAnswerReplacesTheWallClock(long difference) {
+        answer(100, 105 + difference, 110);
+
+        assertThat(millisAt(200)).isEqualTo(195 + difference);
+    }
+
+    @Test
+    void aSlowAnswerDoesNotDelayTheClock() {
+        answer(100, 101, 102);
+        answer(200, 201, 5_000);
+
+        assertThat(millisAt(6_000)).isEqualTo(5_999);
+    }
+
+    @Test
+    void aSlowAnswerDoesNotDelayAClockThatHasDriftedAhead() {
+        answer(100, 101, 102);
+        answer(300_000, 299_990, 305_000);
+
+        assertThat(millisAt(306_000)).isBetween(305_900L, 305_990L);
+    }
+
+    @Test
+    void aQuickAnswerImprovesTheEstimate() {
+        answer(100, 101, 5_000);
+        answer(6_000, 6_001, 6_002);
+
+        assertThat(millisAt(7_000)).isEqualTo(6_999);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {-3_600_000, 3_600_000})
+    void itFollowsAStepOfTheClockOfTheStore(long step) {
+        answer(100, 101, 102);
+        answer(200, 201 + step, 202);
+
+        assertThat(millisAt(300)).isBetween(299 + step, 301 + step);
+    }
+
+    @Test
+    void withoutDriftItIsNeverAheadAndNeverGoesBack() {
+        Random random = new Random(1);
+        long now = 0;
+        long lag = Long.MAX_VALUE;
+        for (int i = 0; i < 1_000; i++) {
+            long sent = now + random.nextInt(10_000);
+            long read = sent + random.nextInt(2_000);
+            now = read + random.nextInt(2_000);
+            answer(sent, read, now);
+            lag = Math.min(lag, now - read);
+
+            assertThat(millisAt(now)).isEqualTo(now - lag);
+        }
+    }
+
+    @Test
+    void aShiftOutlastsFurtherAnswers() {
+        clock.shiftBy(Duration.ofDays(1));
+        answer(100, 100, 100);
+
+        assertThat(millisAt(100)).isEqualTo(86_400_100);
+    }
+
+    private void answer(long sentAt, long storeTime, long receivedAt) {
+        clock.answered(ORIGIN.plusMillis(storeTime), sentAt * MILLISECOND, receivedAt * MILLISECOND);
+    }
+
+    private long millisAt(long millis) {
+        return Duration.between(ORIGIN, clock.at(millis * MILLISECOND).time()).toMillis();
+    }
+}

@@ -1,0 +1,95 @@
+package io.coordination.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Random;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class TicksTests {
+
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+    private final Random random = new Random(1);
+
+    @Test
+    void periodsBeginWithTheFirstTick() {
+        Ticks ticks = Ticks.every(Duration.ofMillis(700), START);
+
+        assertThat(ticks.first()).isEqualTo(START);
+        assertThat(ticks.firstAfter(Instant.EPOCH)).isEqualTo(START);
+        assertThat(ticks.firstAfter(START)).isEqualTo(at(700));
+        assertThat(ticks.firstAfter(at(1_399))).isEqualTo(at(1_400));
+    }
+
+    @Test
+    void theLatestPeriodsAreThoseOfAFullSearch() {
+        for (int i = 0; i < 500; i++) {
+            long period = random.nextLong(1, 1L << random.nextInt(1, 35));
+            Instant until = at(random.nextInt(-1, 30) * period + random.nextInt(-1, 2));
+            int count = random.nextInt(1, 20);
+            List<Instant> all = Stream.iterate(START, tick -> !tick.isAfter(until), tick -> tick.plusMillis(period))
+                    .toList();
+
+            assertThat(Ticks.every(Duration.ofMillis(period), START).latest(count, until))
+                    .isEqualTo(last(count, all));
+        }
+    }
+
+    @Test
+    void theLatestCronTimesAreThoseOfAFullSearch() {
+        for (int i = 0; i < 500; i++) {
+            NavigableSet<Instant> times =
+                    new TreeSet<>(Stream.generate(this::unevenTime).limit(30).toList());
+            Instant after = unevenTime();
+            Instant until = unevenTime();
+            int count = random.nextInt(1, 20);
+            List<Instant> all = times.stream()
+                    .filter(time -> time.isAfter(after) && !time.isAfter(until))
+                    .toList();
+
+            assertThat(Ticks.of(new Schedule.Cron("listed", times::higher), after).latest(count, until))
+                    .isEqualTo(last(count, all));
+        }
+    }
+
+    @Test
+    void aScheduleWithoutFurtherTimesHasNoTicks() {
+        Ticks ticks = Ticks.of(new Schedule.Cron("never", time -> null), START);
+
+        assertThat(ticks.first()).isEqualTo(Instant.MAX);
+        assertThat(ticks.latest(3, at(5_000))).isEmpty();
+    }
+
+    @Test
+    void aYearOfMissedTicksIsNotSearched() {
+        AtomicInteger searches = new AtomicInteger();
+        Schedule.Cron eachSecond = new Schedule.Cron("* * * * * *", time -> {
+            searches.incrementAndGet();
+            return Instant.ofEpochSecond(time.getEpochSecond() + 1);
+        });
+        Instant until = START.plus(Duration.ofDays(365));
+
+        assertThat(Ticks.of(eachSecond, START).latest(2, until)).containsExactly(until.minusSeconds(1), until);
+        assertThat(searches).hasValueLessThan(30);
+    }
+
+    /** Small numbers are frequent, so that times coincide. */
+    private Instant unevenTime() {
+        return at(random.nextLong(1L << random.nextInt(1, 36)));
+    }
+
+    private static List<Instant> last(int count, List<Instant> all) {
+        return all.subList(Math.max(0, all.size() - count), all.size());
+    }
+
+    private static Instant at(long millis) {
+        return START.plusMillis(millis);
+    }
+}

@@ -1,0 +1,62 @@
+package io.coordination.job;
+
+import io.coordination.job.JobRun.Outcome;
+import org.jspecify.annotations.Nullable;
+
+/** A claim that the store has written, and all that has really happened to it. */
+final class Attempt {
+
+    final String job;
+    final Machine machine;
+    final Claim claim;
+
+    /** Whether its instance has learned that the claim is written. */
+    boolean isAnswered;
+
+    boolean hasStarted;
+    boolean wasTakenForCrashed;
+    long endedAt = Long.MAX_VALUE;
+
+    /** Null before the end, and if the lock was unavailable. */
+    @Nullable
+    Outcome outcome;
+
+    /** The outcome in its latest line of the history. */
+    @Nullable
+    Outcome recorded;
+
+    Attempt(String job, Machine machine, Claim claim) {
+        this.job = job;
+        this.machine = machine;
+        this.claim = claim;
+    }
+
+    long tick() {
+        return claim.tick().time().toEpochMilli();
+    }
+
+    long claimedAt() {
+        return claim.startedAt().toEpochMilli();
+    }
+
+    boolean isManual() {
+        return claim.tick().cause() == JobTick.Cause.MANUAL;
+    }
+
+    boolean isRetry() {
+        return claim.tick().attempt() > 1;
+    }
+
+    boolean isRunning() {
+        return isAnswered && endedAt == Long.MAX_VALUE && !machine.isDead;
+    }
+
+    boolean isComplete() {
+        return outcome == Outcome.SUCCEEDED || outcome == Outcome.FAILED;
+    }
+
+    @Override
+    public String toString() {
+        return job + " " + claim.tick() + " on " + machine.name;
+    }
+}

@@ -1,0 +1,103 @@
+package io.coordination.job;
+
+import static io.coordination.job.TickInvariants.TOLERANCE;
+
+import io.coordination.job.JobRun.Outcome;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Checks that the history and the status of one job agree with the real runs. */
+final class HistoryInvariants {
+
+    private static final long OVERDUE_AFTER = 60_000;
+    private static final int LAST_RUNS = 20;
+
+    private final World world;
+    private final WalkJob job;
+    private final List<JobRun> lastRuns = new ArrayList<>();
+    private final Set<Attempt> failuresSinceSuccess = new HashSet<>();
+    private long lastSuccess;
+
+    /** The next tick lies between these two. They differ if a run may have skipped ticks. */
+    private long earliestTick;
+
+    private long latestTick;
+
+    HistoryInvariants(World world, WalkJob job) {
+        this.world = world;
+        this.job = job;
+    }
+
+    long earliestTick() {
+        return earliestTick;
+    }
+
+    /** The owner has written the end of its run. */
+    void reported(Attempt attempt, JobRun run) {
+        world.require(
+                attempt.recorded == null || (attempt.recorded == Outcome.CRASHED && attempt.wasTakenForCrashed),
+                "a run is recorded twice",
+                attempt);
+        world.require(run.outcome() == attempt.outcome, "the history has a wrong outcome", List.of(attempt, run));
+        world.require(
+                (run.failure() != null) == (attempt.outcome == Outcome.FAILED || attempt.outcome == Outcome.CRASHED),
+                "the history has a wrong exception",
+                run);
+        world.require(
+                Math.abs(attempt.claimedAt() + run.duration().toMillis() - attempt.endedAt) <= TOLERANCE,
+                "the history has a wrong time",
+                List.of(attempt, run));
+        add(attempt, run);
+    }
+
+    /** Another instance has written the end of this run. */
+    void suspected(Attempt attempt, JobRun run) {
+        world.require(run.outcome() == Outcome.CRASHED, "the history has a wrong outcome", List.of(attempt, run));
+        add(attempt, run);
+    }
+
+    private void add(Attempt attempt, JobRun run) {
+        attempt.recorded = run.outcome();
+        attempt.wasTakenForCrashed |= run.outcome() == Outcome.CRASHED;
+        lastRuns.add(0, run);
+        if (lastRuns.size() > LAST_RUNS) {
+            lastRuns.remove(LAST_RUNS);
+        }
+        if (run.outcome() == Outcome.SUCCEEDED) {
+            lastSuccess = attempt.endedAt;
+            failuresSinceSuccess.clear();
+        } else if (run.outcome() != Outcome.SKIPPED) {
+            failuresSinceSuccess.add(attempt);
+        }
+        if (!attempt.isManual()) {
+            long end = run.outcome() == Outcome.CRASHED ? attempt.claimedAt() : attempt.endedAt;
+            earliestTick = Math.max(earliestTick, job.expected().following(attempt.tick(), end));
+        }
+        closed();
+    }
+
+    /** A claim has left the row, with or without a line in the history. */
+    void closed() {
+        latestTick = job.expected().following(world.now(), world.now());
+    }
+
+    void check(JobStatus status, List<JobRun> history, boolean isClaimed) {
+        world.require(history.equals(lastRuns), "the history does not have the last runs", job.name());
+        world.require((status.running() != null) == isClaimed, "the status has a wrong present run", status);
+        world.require(status.failures() == failuresSinceSuccess.size(), "the status has a wrong count of failures", status);
+        long reported = status.lastSuccess() == null ? 0 : status.lastSuccess().toEpochMilli();
+        world.require(Math.abs(reported - lastSuccess) <= TOLERANCE, "the status has a wrong last success", status);
+        if (status.keepsFailing()) {
+            world.count("jobs that keep failing");
+        }
+        long limit = world.now() - OVERDUE_AFTER;
+        if (status.overdue()) {
+            world.count("overdue jobs");
+            world.require(earliestTick < limit + TOLERANCE, "a punctual job is overdue", status);
+        } else if (!isClaimed && earliestTick > 0) {
+            world.require(latestTick > limit - TOLERANCE, "a job that has stopped is not overdue", status);
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package io.coordination.job;
+
+import io.coordination.Mutant;
+import io.coordination.Mutation;
+import java.util.stream.Stream;
+
+/** The rules of scheduled jobs, each weakened. */
+final class JobMutations {
+
+    private static final String NO_CLAIM = "a run begins without a claim";
+    private static final String SECOND_CLAIM = "a claim replaces another one";
+    private static final String WRONG_CRASH = "a healthy instance is taken for crashed";
+    private static final String EARLY_CRASH = "a crash is recorded within the lease";
+    private static final String TOO_SOON = "a tick follows the last one too soon";
+    private static final String LOST = "a tick is lost although both choices are on";
+    private static final String MISSED = "a tick is missed although an instance and the store are there";
+
+    /** The JVM cannot replace the record {@link JobState}, whose components have annotations. So its callers are mutated. */
+    private static final String END = "state.after(claim, result, settings)";
+
+    private JobMutations() {}
+
+    static Stream<Mutation> all() {
+        return Stream.of(ofClaims(), ofCrashes(), ofTicks(), ofReports()).flatMap(mutations -> mutations);
+    }
+
+    /** No job of a dense walk stands still for a minute. */
+    static Stream<Mutation> ofOverdueJobs() {
+        return Stream.of(
+                new Mutation(
+                        "no job is overdue",
+                        "a job that has stopped is not overdue",
+                        Mutant.of(Timetable.class, "excusedUntil.isBefore(limit)", "excusedUntil.isAfter(Instant.MAX)")),
+                new Mutation(
+                        "a job is overdue before its tick",
+                        "a punctual job is overdue",
+                        Mutant.of(Timetable.class, "minus(OVERDUE_AFTER)", "plus(OVERDUE_AFTER.multipliedBy(30))")));
+    }
+
+    private static Stream<Mutation> ofClaims() {
+        return Stream.of(
+                new Mutation(
+                        "a refused claim counts",
+                        NO_CLAIM,
+                        Mutant.of(Firing.class, "job.claimAnswered(change, isClaimed,", "job.claimAnswered(change, true,")),
+                new Mutation(
+                        "an unanswered claim counts",
+                        NO_CLAIM,
+                        Mutant.of(JobWatch.class, "if (!settings.firesWithoutStore()) {", "if (false) {")),
+                new Mutation(
+                        "a write keeps the version of the row",
+                        SECOND_CLAIM,
+                        Mutant.of(JobView.class, "Math.max(version + 1, now.time().toEpochMilli())", "1")),
+                new Mutation(
+                        "a call that has waited for its thread claims a running job",
+                        SECOND_CLAIM,
+                        Mutant.of(JobWatch.class, "if (state.running() != null || timetable", "if (timetable")),
+                new Mutation(
+                        "a heartbeat replaces the claim of another run",
+                        SECOND_CLAIM,
+                        Mutant.of(JobWatch.class, "state.running() == null ? state.crashed() : state.running()", "state.running() == null ? state.crashed() : run.claim")),
+                new Mutation(
+                        "a read that was sent before a claim is believed",
+                        "a run is missing in the history",
+                        Mutant.of(JobWorker.class, ".filter(Look::isCurrent).forEach(look -> look.job.read(", ".forEach(look -> look.job.read(")));
+    }
+
+    private static Stream<Mutation> ofCrashes() {
+        return Stream.of(
+                new Mutation(
+                        "a run sends no heartbeats",
+                        WRONG_CRASH,
+                        Mutant.of(OwnRun.class, "boolean sendsHeartbeats(Now now) {", "$0 if (true) return false;")),
+                new Mutation(
+                        "a heartbeat does not end the silence",
+                        EARLY_CRASH,
+                        Mutant.of(JobView.class, "&& stored == version", "")),
+                new Mutation(
+                        "half a lease of silence is a crash",
+                        EARLY_CRASH,
+                        Mutant.of(JobView.class, "silence >= lease", "silence >= lease / 2")),
+                new Mutation(
+                        "an outage counts as silence",
+                        WRONG_CRASH,
+                        Mutant.of(JobView.class, "isReachable && stored", "stored").and(JobView.class, "lease / 2", "isReachable ? $0 : Long.MAX_VALUE")),
+                new Mutation(
+                        "a pause of all instances counts as silence",
+                        WRONG_CRASH,
+                        Mutant.of(JobView.class, "Math.min(now.nanos() - readAt, lease / 2)", "now.nanos() - readAt")),
+                new Mutation(
+                        "no silence is a crash",
+                        "a claim stays in the store",
+                        Mutant.of(JobView.class, "silence >= lease", "false")),
+                new Mutation(
+                        "retries have no limit",
+                        "a tick runs more often than retriesAfterCrash allows",
+                        Mutant.of(JobWatch.class, "state.retry(settings)", "state.retry(settings.withRetriesAfterCrash(100))")),
+                new Mutation(
+                        "the last retry is left out",
+                        LOST,
+                        Mutant.of(JobWatch.class, "state.retry(settings)", "state.retry(settings.withRetriesAfterCrash(Math.max(0, settings.retriesAfterCrash() - 1)))")),
+                new Mutation(
+                        "an exception is retried",
+                        "a tick is repeated without a crash|a run is recorded twice",
+                        Mutant.of(OwnRun.class, END, "state.after(claim, result.outcome() == Outcome.FAILED ? claim.run(now.time(), Outcome.CRASHED, null) : result, settings)")),
+                new Mutation(
+                        "a run claims the job again after its retry",
+                        "a crashed run claims the job again after a later run",
+                        Mutant.of(JobWatch.class, "state.running() == null ? state.crashed() :", "state.running() == null ? run.claim :")),
+                new Mutation(
+                        "a lingering lock ends a retry or a missed tick",
+                        LOST,
+                        Mutant.of(OwnRun.class, "JobTick.Cause.CATCH_UP) { return false;", "JobTick.Cause.CATCH_UP) { return true;")),
+                new Mutation(
+                        "a lingering lock ends the next tick",
+                        LOST,
+                        Mutant.of(OwnRun.class, "&& !mayBeLeftOver", "")));
+    }
+
+    private static Stream<Mutation> ofTicks() {
+        return Stream.of(
+                new Mutation(
+                        "ticks follow the wall clock of the instance",
+                        "a tick runs early|a tick is not in the schedule|a missed tick runs without catchUp|" + MISSED,
+                        Mutant.of(StoreClock.class, "long receivedAt) {", "$0 if (true) return;")),
+                new Mutation(
+                        "the end of a run does not move the cursor",
+                        TOO_SOON,
+                        Mutant.of(OwnRun.class, END, "$0.withCursors(state.cursors(), state.lastCronTick())")),
+                new Mutation(
+                        "each schedule runs a common time",
+                        TOO_SOON,
+                        Mutant.of(Timetable.class, "cursor, state.lastCronTick())", "cursor, Instant.EPOCH)")),
+                new Mutation(
+                        "half a period or delay is enough",
+                        TOO_SOON,
+                        Mutant.of(Timetable.class, "cursor.plus(interval)", "cursor.plus(interval.dividedBy(2))")),
+                new Mutation(
+                        "a new instance runs the last cron time",
+                        "a missed tick runs without catchUp",
+                        Mutant.of(Timetable.class, "last.isBefore(since) ||", "")),
+                new Mutation(
+                        "the initial delay is ignored",
+                        "a tick runs within the initial delay",
+                        Mutant.of(JobRegistry.class, "initialDelay.toNanos()", "0 * $0")),
+                new Mutation(
+                        "the latest missed tick is made up first",
+                        LOST,
+                        Mutant.of(Timetable.class, "isMissed && latest.size() > catchUp ? 1 : 0", "latest.size() - 1")),
+                new Mutation(
+                        "catchUp makes up one tick more",
+                        "more ticks are made up than catchUp allows",
+                        Mutant.of(Timetable.class, "latest(catchUp + 1,", "latest(catchUp + 2,")),
+                new Mutation(
+                        "ticks stay missed by a wall clock that is ahead",
+                        MISSED,
+                        Mutant.of(JobWatch.class, "timetable.missNoneAfter(now.time());", "")));
+    }
+
+    private static Stream<Mutation> ofReports() {
+        return Stream.of(
+                new Mutation(
+                        "an end is written again after a lost answer",
+                        "a run is recorded twice",
+                        Mutant.of(OwnRun.class, "replacesCrash ? state.awaitsEndOf(claim) : claim.isSameAs(state.running())", "claim.isSameAs(state.running()) || (replacesCrash && state.running() == null)")),
+                new Mutation(
+                        "a failure during a shutdown is no crash",
+                        "the history has a wrong outcome",
+                        Mutant.of(Firing.class, "worker.isStopped() ? Outcome.CRASHED :", "")),
+                new Mutation(
+                        "an exception counts as a success",
+                        "the status has a wrong count of failures",
+                        Mutant.of(OwnRun.class, END, "state.after(claim, result.outcome() == Outcome.FAILED ? claim.run(now.time(), Outcome.SUCCEEDED, null) : result, settings)")));
+    }
+}

@@ -1,0 +1,258 @@
+package io.coordination.job;
+
+import io.coordination.job.Traps.Point;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the shipped package {@code job} on several instances through random faults, on one thread. Then the faults end, and no tick may be left. */
+final class JobWalk {
+
+    /** A healthy instance claims a tick within this time. */
+    private static final long PUNCTUAL = 300;
+
+    /** An instance is healthy when its last fault is so long ago. It retries a failed call within a second. */
+    private static final long RECOVERY = 1_200;
+
+    private enum Fault {
+        KILL,
+        STOP,
+        PAUSE,
+        CUT,
+        FLAKY_NETWORK,
+        OUTAGE,
+        PAUSE_OF_ALL,
+        KILL_OF_ALL,
+        BUSY_THREAD,
+        DECLINING,
+        CLOCK_STEP,
+        MANUAL_RUN
+    }
+
+    private static final List<Fault> FAULTS = List.of(
+            Fault.KILL,
+            Fault.KILL,
+            Fault.KILL,
+            Fault.STOP,
+            Fault.PAUSE,
+            Fault.PAUSE,
+            Fault.CUT,
+            Fault.CUT,
+            Fault.FLAKY_NETWORK,
+            Fault.OUTAGE,
+            Fault.OUTAGE,
+            Fault.PAUSE_OF_ALL,
+            Fault.KILL_OF_ALL,
+            Fault.BUSY_THREAD,
+            Fault.DECLINING,
+            Fault.CLOCK_STEP,
+            Fault.MANUAL_RUN);
+
+    final Scenario scenario;
+    final World world;
+    final SimulatedStore store;
+    final Traps traps = new Traps();
+
+    private final Map<String, TickInvariants> ticks = new LinkedHashMap<>();
+    private final Map<String, LingeringLock> locks = new LinkedHashMap<>();
+    private final List<SimulatedInstance> instances = new ArrayList<>();
+    private final long lease;
+    private final long faultsEndAt;
+    private int names;
+    private long requestedAt;
+
+    /** The end of the last outage, or pause of all instances. */
+    private long haltedUntil;
+
+    private long allPausedUntil;
+
+    JobWalk(Scenario scenario, long seed, Map<String, Integer> counts, @Nullable StringBuilder trace) {
+        this.scenario = scenario;
+        lease = scenario.lease();
+        faultsEndAt = scenario.start() + scenario.length();
+        world = new World(seed, scenario.start(), counts, trace);
+        store = new SimulatedStore(world, lease, (writer, change) -> ticks(change.job()).written(writer, change));
+        for (WalkJob job : scenario.jobs()) {
+            ticks.put(job.name(), new TickInvariants(world, job, lease));
+            locks.put(job.name(), new LingeringLock(world, store, lease));
+        }
+    }
+
+    TickInvariants ticks(String job) {
+        return Objects.requireNonNull(ticks.get(job));
+    }
+
+    LingeringLock lock(String job) {
+        return Objects.requireNonNull(locks.get(job));
+    }
+
+    boolean hasFaults() {
+        return world.now() < faultsEndAt;
+    }
+
+    void run() {
+        for (int i = 0; i < scenario.instances(); i++) {
+            world.after(world.between(0, lease), this::start);
+        }
+        world.after(0, this::planFault);
+        world.after(0, this::inspect);
+        ticks.values().forEach(this::expectNextTick);
+        world.pass(Duration.ofMillis(scenario.length() + scenario.calm()));
+        ticks.values().forEach(job -> job.requireAllTicksUntil(faultsEndAt));
+        instances.forEach(instance ->
+                world.require(!instance.hasOpenRequest(), "a manual run does not begin", instance.machine.name));
+        world.throwViolation();
+    }
+
+    private void start() {
+        SimulatedInstance instance = new SimulatedInstance(this, "i" + names++);
+        instance.machine.pauseUntil(allPausedUntil);
+        instances.add(instance);
+        world.log(() -> instance.machine.name + " starts");
+    }
+
+    // ---- checks
+
+    private Optional<SimulatedInstance> healthySince(long time) {
+        return instances.stream()
+                .filter(instance -> haltedUntil < time - RECOVERY && instance.isHealthySince(time - RECOVERY))
+                .findFirst();
+    }
+
+    private void expectNextTick(TickInvariants job) {
+        ExpectedTicks expected = job.job.expected();
+        long due = expected.following(world.now(), world.now());
+        // Without fixed times, each interval must have a claim
+        long since = expected instanceof ExpectedTicks.Spaced ? world.now() : due;
+        world.at(due + PUNCTUAL + drift(due - world.now()), () -> {
+            healthySince(since - job.job.initialDelay())
+                    .ifPresent(instance -> job.requireAClaimSince(since, instance.machine));
+            expectNextTick(job);
+        });
+    }
+
+    /** A slow monotonic clock makes a timer so much later. */
+    private static long drift(long millis) {
+        return millis / 20_000;
+    }
+
+    private void inspect() {
+        healthySince(world.now()).ifPresent(instance -> {
+            Map<String, List<JobRun>> histories = instance.registry.histories();
+            for (JobStatus status : instance.inspect(instance.registry::statuses)) {
+                TickInvariants job = ticks(status.name());
+                job.history.check(status, Objects.requireNonNull(histories.get(status.name())), job.isClaimed());
+            }
+        });
+        world.after(world.between(0, 6 * scenario.faultGap()), this::inspect);
+    }
+
+    // ---- faults
+
+    private void planFault() {
+        if (!hasFaults()) {
+            traps.clear();
+            return;
+        }
+        Fault fault = world.oneOf(FAULTS);
+        if (world.oneIn(4) && !instances.isEmpty()) {
+            inject(fault, world.oneOf(instances));
+        } else {
+            Point point = world.oneOf(List.of(Point.values()));
+            traps.set(world.oneOf(scenario.jobs()).name(), point, instance -> {
+                world.count(fault == Fault.KILL ? "KILL " + point : "faults at a point");
+                inject(fault, instance);
+            });
+        }
+        world.at(Math.min(faultsEndAt, world.now() + world.between(0, 2 * scenario.faultGap())), this::planFault);
+    }
+
+    private void inject(Fault fault, SimulatedInstance instance) {
+        Machine machine = instance.machine;
+        long length = world.between(1, world.oneIn(2) ? lease : 3 * lease);
+        long until = world.now() + length;
+        world.log(() -> fault + " at " + machine.name + " for " + length + " ms");
+        world.count(fault.name());
+        if (world.oneIn(4)) {
+            // A second fault hits the instance while it recovers
+            world.at(until + world.between(0, lease / 4), () -> {
+                if (hasFaults() && instances.contains(instance)) {
+                    inject(world.oneOf(FAULTS), instance);
+                }
+            });
+        }
+        switch (fault) {
+            case KILL -> {
+                replace(instance, length);
+                machine.kill();
+            }
+            case STOP -> {
+                replace(instance, world.between(0, lease));
+                machine.execute(() -> instance.stop(length));
+            }
+            case PAUSE -> {
+                machine.pauseUntil(until);
+                machine.silenceUntil(until);
+            }
+            case CUT -> {
+                machine.cutUntil = Math.max(machine.cutUntil, until);
+                machine.silenceUntil(until);
+            }
+            case FLAKY_NETWORK -> {
+                machine.flakyUntil = Math.max(machine.flakyUntil, until);
+                machine.silenceUntil(until);
+            }
+            case OUTAGE -> halt(until, () -> store.awayUntil = until);
+            case PAUSE_OF_ALL -> halt(until, () -> pauseAll(until));
+            case KILL_OF_ALL -> killAll(world.between(1, world.oneIn(4) ? scenario.downtime() : 3 * lease));
+            case BUSY_THREAD -> instance.occupyThread(length);
+            case DECLINING -> {
+                instance.declinesUntil = until;
+                machine.troubleUntil(until);
+            }
+            case CLOCK_STEP -> machine.stepWallClock();
+            case MANUAL_RUN -> machine.execute(() -> runNow(instance));
+        }
+    }
+
+    /** The checks tell manual runs apart by the times of their requests. */
+    private void runNow(SimulatedInstance instance) {
+        if (world.now() > requestedAt + 2 * TickInvariants.TOLERANCE) {
+            requestedAt = world.now();
+            instance.runNow(world.oneOf(scenario.jobs()).name());
+        }
+    }
+
+    /** Halts in quick succession could hit only the calls of one instance, which would then be cut off alone. */
+    private void halt(long until, Runnable fault) {
+        if (world.now() > haltedUntil + lease) {
+            haltedUntil = until;
+            fault.run();
+        }
+    }
+
+    private void pauseAll(long until) {
+        allPausedUntil = until;
+        for (SimulatedInstance instance : instances) {
+            instance.machine.pauseUntil(until);
+        }
+    }
+
+    private void killAll(long downtime) {
+        for (SimulatedInstance instance : List.copyOf(instances)) {
+            replace(instance, downtime + world.between(0, lease));
+            instance.machine.kill();
+        }
+    }
+
+    private void replace(SimulatedInstance instance, long delay) {
+        if (instances.remove(instance)) {
+            world.at(Math.min(faultsEndAt, world.now() + delay), this::start);
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package io.coordination.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.fail;
+
+import io.coordination.Mutant;
+import io.coordination.Mutation;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * {@code -Dwalk.seeds=N} runs more dense walks than the default, and {@code -Dwalk.years=N} more years. {@code -Dwalk.seed=N} runs one walk and prints
+ * its trace.
+ */
+class JobWalkTests {
+
+    private static final int SEEDS = Integer.getInteger("walk.seeds", 48);
+    private static final int YEARS = Integer.getInteger("walk.years", 1);
+
+    /** Reading all jobs every five minutes would take minutes for each year. Here an instance does so once a day, unless {@code -Dwalk.refresh=true}. */
+    private static final Mutant RARE_REFRESH = Boolean.getBoolean("walk.refresh")
+            ? Mutant.NONE
+            : Mutant.of(JobWorker.class, "now.nanos() + REFRESH", "now.nanos() + 288 * REFRESH");
+
+    @Test
+    void eachTickOfAYearRunsOnceApartFromRepeatsAfterACrash() {
+        Map<String, Integer> counts = RARE_REFRESH.run(() -> walk(seed -> Scenario.year(), YEARS));
+
+        assertThat(counts).doesNotContainKey("ticks that have used up their retries");
+        assertOccurred(counts, 10_000, Stream.of("runs"));
+        assertOccurred(counts, 20, Stream.of("KILL_OF_ALL", "OUTAGE", "CLOCK_STEP", "repeats", "ticks made up"));
+        assertOccurred(counts, 1, Stream.of("overdue jobs", "jobs that keep failing"));
+        assertOccurred(counts, 1, Stream.of(Traps.Point.values()).map(point -> "KILL " + point));
+    }
+
+    @Test
+    void eachTickOfASecondRunsOnceUnderManyFaults() {
+        Map<String, Integer> counts = walk(Scenario::dense, SEEDS);
+
+        assertOccurred(counts, 50 * SEEDS, Stream.of("runs", "punctual ticks"));
+        assertOccurred(
+                counts,
+                SEEDS,
+                Stream.of(
+                        "crashes",
+                        "repeats",
+                        "ticks made up",
+                        "late writes",
+                        "lost answers",
+                        "lost releases",
+                        "busy locks",
+                        "calls that wait for a thread",
+                        "overlapping calls of one instance"));
+        assertOccurred(counts, SEEDS / 3, Stream.of("wrong suspicions", "manual runs", "STOP", "DECLINING"));
+    }
+
+    private static Map<String, Integer> walk(LongFunction<Scenario> scenarios, int seeds) {
+        Long one = Long.getLong("walk.seed");
+        Map<String, Integer> counts = new TreeMap<>();
+        (one == null ? LongStream.range(0, seeds) : LongStream.of(one)).forEach(seed -> {
+            StringBuilder trace = one == null ? null : new StringBuilder();
+            Throwable violation = catchThrowable(new JobWalk(scenarios.apply(seed), seed, counts, trace)::run);
+            if (trace != null) {
+                System.out.println(trace);
+            }
+            if (violation != null) {
+                fail(violation.getMessage() + "\nReproduce with -Dwalk.seed=" + seed, violation);
+            }
+        });
+        return counts;
+    }
+
+    private static void assertOccurred(Map<String, Integer> counts, int times, Stream<String> events) {
+        if (Long.getLong("walk.seed") == null) {
+            assertThat(events).allSatisfy(event -> assertThat(counts.get(event)).as(event).isGreaterThan(times));
+        }
+    }
+
+    @Test
+    void theSameSeedGivesTheSameTrace() {
+        for (long seed = 0; seed < 2; seed++) {
+            assertThat(trace(seed)).contains("SUCCEEDED").isEqualTo(trace(seed));
+        }
+    }
+
+    private static String trace(long seed) {
+        StringBuilder trace = new StringBuilder();
+        new JobWalk(Scenario.dense(seed), seed, new TreeMap<>(), trace).run();
+        return trace.toString();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("io.coordination.job.JobMutations#all")
+    void aWeakenedRuleIsNoticed(Mutation mutation) {
+        mutation.assertNoticedWithin(1_000, seed -> run(Scenario.dense(seed), seed));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("io.coordination.job.JobMutations#ofOverdueJobs")
+    void aWrongReportOfOverdueJobsIsNoticed(Mutation mutation) {
+        Object unused = RARE_REFRESH.run(() -> {
+            mutation.assertNoticedWithin(50, seed -> run(Scenario.tenDays(), seed));
+            return mutation;
+        });
+    }
+
+    private static void run(Scenario scenario, long seed) {
+        new JobWalk(scenario, seed, new TreeMap<>(), null).run();
+    }
+}

@@ -1,0 +1,59 @@
+package io.coordination.job;
+
+import io.coordination.job.Ending.NotRun;
+import org.jspecify.annotations.Nullable;
+
+/** A model of the lock of a job. If its holder can neither renew nor release it, it stays until the end of its lease. */
+final class LingeringLock {
+
+    private final World world;
+    private final SimulatedStore store;
+    private final long lease;
+
+    private @Nullable Attempt holder;
+    private long expiresAt;
+
+    LingeringLock(World world, SimulatedStore store, long lease) {
+        this.world = world;
+        this.store = store;
+        this.lease = lease;
+    }
+
+    /** Returns null if the attempt has got the lock. */
+    @Nullable
+    NotRun acquire(Attempt attempt) {
+        if (!store.isReachable(attempt.machine)) {
+            return NotRun.LOCK_UNAVAILABLE;
+        }
+        if (world.now() < expiresAt) {
+            world.count("busy locks");
+            return NotRun.LOCK_BUSY;
+        }
+        holder = attempt;
+        expiresAt = world.now() + lease;
+        attempt.machine.after(lease / 3, () -> renew(attempt));
+        return null;
+    }
+
+    boolean isHeldBy(Attempt attempt) {
+        return attempt.equals(holder) && world.now() < expiresAt;
+    }
+
+    private void renew(Attempt attempt) {
+        if (isHeldBy(attempt) && attempt.isRunning()) {
+            expiresAt = store.isReachable(attempt.machine) ? world.now() + lease : expiresAt;
+            attempt.machine.after(lease / 3, () -> renew(attempt));
+        }
+    }
+
+    void release(Attempt attempt) {
+        if (!isHeldBy(attempt)) {
+            return;
+        }
+        if (store.isReachable(attempt.machine)) {
+            expiresAt = 0;
+        } else {
+            attempt.machine.after(lease / 10, () -> release(attempt));
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package io.coordination.job;
+
+import io.coordination.time.Moment;
+import io.coordination.time.Scheduler;
+import io.coordination.time.TimeSource;
+
+/** The clocks and threads of one process, and the faults that it suffers. */
+final class Machine implements TimeSource, Scheduler {
+
+    private static final long LARGEST_SKEW = 10 * 60_000;
+    private static final int MOST_READINGS_AT_ONCE = 100_000;
+
+    final String name;
+    final long startedAt;
+
+    /** The end of its last fault of any kind. */
+    long troubledUntil;
+
+    /** The end of the last fault that kept this process, but not all others, from the store. */
+    long silencedUntil;
+
+    long pausedUntil;
+    long cutUntil;
+    long flakyUntil;
+    boolean isDead;
+
+    private final World world;
+    private final long origin;
+
+    /** The monotonic clock gains or loses one nanosecond in so many: 1 to 50 parts in a million. */
+    private final long drift;
+
+    private long skew;
+    private long lastReading;
+    private int readings;
+
+    Machine(World world, String name) {
+        this.world = world;
+        this.name = name;
+        startedAt = world.now();
+        troubledUntil = startedAt;
+        drift = 1_000_000 / world.between(1, 50) * (world.oneIn(2) ? 1 : -1);
+        origin = world.between(0, 1_000_000_000_000L) - drifted(world.nanos());
+        stepWallClock();
+    }
+
+    private long drifted(long nanos) {
+        return nanos + nanos / drift;
+    }
+
+    void stepWallClock() {
+        skew = world.between(-LARGEST_SKEW, LARGEST_SKEW);
+    }
+
+    void troubleUntil(long time) {
+        troubledUntil = Math.max(troubledUntil, time);
+    }
+
+    void silenceUntil(long time) {
+        silencedUntil = Math.max(silencedUntil, time);
+        troubleUntil(time);
+    }
+
+    void pauseUntil(long time) {
+        pausedUntil = Math.max(pausedUntil, time);
+        troubleUntil(time);
+    }
+
+    void kill() {
+        isDead = true;
+        silenceUntil(Long.MAX_VALUE);
+    }
+
+    @Override
+    public Moment now() {
+        return new Moment(nanos(), (world.now() + skew) * 1_000);
+    }
+
+    @Override
+    public long nanos() {
+        long nanos = world.nanos();
+        readings = nanos == lastReading ? readings + 1 : 0;
+        lastReading = nanos;
+        if (readings > MOST_READINGS_AT_ONCE) {
+            // Only an exception ends a loop in which no time passes
+            world.require(false, "an instance spins", name);
+            throw new IllegalStateException(name + " spins.");
+        }
+        return origin + drifted(nanos);
+    }
+
+    /** Runs the task on another thread, which takes a moment to wake up. */
+    void execute(Runnable task) {
+        world.atNanos(world.nanos() + world.between(0, 500_000), () -> run(task));
+    }
+
+    void after(long millis, Runnable task) {
+        world.after(millis, () -> run(task));
+    }
+
+    @Override
+    public Scheduled at(long nanos, Runnable task) {
+        long elapsed = nanos - origin;
+        world.atNanos(elapsed - elapsed / (drift + 1) + 2, () -> run(task));
+        return () -> {
+            throw new UnsupportedOperationException("A timer of jobs must not be cancelled.");
+        };
+    }
+
+    private void run(Runnable task) {
+        if (isDead) {
+            return;
+        }
+        if (world.now() < pausedUntil) {
+            world.at(pausedUntil + world.between(0, 5), () -> run(task));
+        } else {
+            task.run();
+        }
+    }
+
+    @Override
+    public void close() {}
+}

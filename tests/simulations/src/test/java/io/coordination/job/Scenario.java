@@ -1,0 +1,99 @@
+package io.coordination.job;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.LongStream;
+
+/**
+ * The jobs of a walk, and its lengths in milliseconds.
+ *
+ * @param length faults occur for so long
+ * @param calm follows the faults
+ * @param run the longest usual run; one in twelve takes up to two leases
+ * @param faultGap the mean time between two faults
+ * @param downtime the longest time without any instance
+ */
+record Scenario(
+        List<WalkJob> jobs,
+        int instances,
+        long start,
+        long length,
+        long calm,
+        long lease,
+        long run,
+        long faultGap,
+        long downtime) {
+
+    private static final long SECOND = 1_000;
+    private static final long MINUTE = 60 * SECOND;
+    private static final long HOUR = 60 * MINUTE;
+    private static final long DAY = 24 * HOUR;
+
+    private static final long NEW_YEAR = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
+    private static final long SPRING = Instant.parse("2026-03-29T01:00:00Z").toEpochMilli();
+    private static final long AUTUMN = Instant.parse("2026-10-25T01:00:00Z").toEpochMilli();
+
+    static Scenario year() {
+        return inBerlin(365 * DAY, 8 * HOUR);
+    }
+
+    /** The beginning of the year, with more faults. */
+    static Scenario tenDays() {
+        return inBerlin(10 * DAY, HOUR);
+    }
+
+    /** Jobs of the year 2026, with the default lease. */
+    private static Scenario inBerlin(long length, long faultGap) {
+        WalkJob daily = WalkJob.cron("daily", eachDayAt(2 * HOUR + 30 * MINUTE), "0 30 2 * * *");
+        WalkJob hourly = WalkJob.cron("hourly", every(HOUR, 370 * DAY), "0 0 * * * *");
+        // The two have 14:00 in common, and 03:00 on the day in spring
+        WalkJob two =
+                WalkJob.cron("two", eachDayAt(2 * HOUR, 3 * HOUR, 14 * HOUR), "0 0 2,14 * * *", "0 0 3,14 * * *");
+        WalkJob rate = WalkJob.rate(Duration.ofHours(17));
+        WalkJob delay = WalkJob.delay(Duration.ofHours(19), Duration.ofMinutes(1));
+        List<WalkJob> jobs = List.of(
+                daily,
+                daily.withBothChoices(10),
+                hourly.withBothChoices(10),
+                two,
+                two.withBothChoices(10),
+                rate,
+                rate.withBothChoices(10),
+                delay,
+                delay.withBothChoices(10));
+        return new Scenario(jobs, 5, NEW_YEAR, length, DAY, 30 * SECOND, 5 * SECOND, faultGap, 3 * DAY);
+    }
+
+    /** Three of the jobs, which tick about each second, for a minute with a fault every two seconds. */
+    static Scenario dense(long seed) {
+        WalkJob second = WalkJob.cron("second", every(SECOND, 3 * MINUTE), "* * * * * *");
+        WalkJob two = WalkJob.cron(
+                "two",
+                LongStream.concat(every(2 * SECOND, 3 * MINUTE), every(3 * SECOND, 3 * MINUTE)),
+                "*/2 * * * * *",
+                "*/3 * * * * *");
+        WalkJob rate = WalkJob.rate(Duration.ofMillis(1_300));
+        WalkJob delay = WalkJob.delay(Duration.ofMillis(900), Duration.ofMillis(500));
+        List<List<WalkJob>> choices = List.of(
+                List.of(second.withBothChoices(1), two, delay),
+                List.of(second, rate.withBothChoices(2), delay.withBothChoices(1)),
+                List.of(second.with(1, 2), two.withBothChoices(3), rate),
+                List.of(second.with(2, 0), second.with(0, 1), rate.with(1, 0)));
+        List<WalkJob> jobs = choices.get(Math.floorMod(seed, choices.size()));
+        return new Scenario(jobs, 3, NEW_YEAR, MINUTE, 30 * SECOND, 3 * SECOND, 150, 2 * SECOND, 8 * SECOND);
+    }
+
+    private static LongStream every(long period, long length) {
+        return LongStream.rangeClosed(0, length / period).map(number -> NEW_YEAR + number * period);
+    }
+
+    /** A time that is skipped in spring counts at the change. A time that is repeated in autumn counts in summer time. */
+    private static LongStream eachDayAt(long... timesOfDay) {
+        return every(DAY, 370 * DAY)
+                .flatMap(day -> LongStream.of(timesOfDay).map(time -> day + time))
+                .map(local -> local - HOUR < SPRING || local - 2 * HOUR >= AUTUMN
+                        ? local - HOUR
+                        : Math.max(SPRING, local - 2 * HOUR));
+    }
+}

@@ -1,0 +1,140 @@
+package io.coordination.job;
+
+import io.coordination.job.JobStore.Change;
+import io.coordination.job.JobStore.Rows;
+import io.coordination.time.Moment;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The store behind a network. While a call travels, all other events go on, also those of the caller's instance. They run on top of the call's stack, so
+ * of two overlapping calls the later one returns first. The order in which they take effect is free.
+ */
+final class SimulatedStore {
+
+    /** Without a network, for the checks. */
+    final JobStore rows;
+
+    long awayUntil;
+
+    private final World world;
+    private final long lease;
+    private final BiConsumer<Machine, Change> onWrite;
+
+    /** The callers, in the order of the stack. */
+    private final List<Machine> callers = new ArrayList<>();
+
+    SimulatedStore(World world, long lease, BiConsumer<Machine, Change> onWrite) {
+        this.world = world;
+        this.lease = lease;
+        this.onWrite = onWrite;
+        rows = new LocalJobStore(() -> new Moment(0, world.now() * 1_000 + world.nanos() / 1_000 % 1_000));
+    }
+
+    boolean isReachable(Machine caller) {
+        return !caller.isDead && world.now() >= Math.max(awayUntil, caller.cutUntil);
+    }
+
+    Rows read(Machine caller, List<String> jobs) {
+        return call(caller, () -> rows.read(jobs), () -> {});
+    }
+
+    /** {@code afterwards} gets each written change, before the answer leaves. */
+    Set<String> replace(Machine caller, List<Change> changes, Consumer<Change> afterwards) {
+        return call(
+                caller,
+                () -> {
+                    Set<String> written = write(caller, changes);
+                    changes.stream().filter(change -> written.contains(change.job())).forEach(afterwards);
+                    return written;
+                },
+                () -> writeLate(caller, changes));
+    }
+
+    private Set<String> write(Machine caller, List<Change> changes) {
+        Set<String> written = rows.replace(changes);
+        changes.stream()
+                .filter(change -> written.contains(change.job()))
+                .forEach(change -> onWrite.accept(caller, change));
+        return written;
+    }
+
+    private void writeLate(Machine caller, List<Change> changes) {
+        if (world.oneIn(2)) {
+            long back = Math.max(world.now(), Math.max(awayUntil, caller.cutUntil));
+            world.at(back + world.between(0, world.oneIn(2) ? 20 : lease), () -> {
+                if (!write(caller, changes).isEmpty()) {
+                    world.count("late writes");
+                }
+            });
+        }
+    }
+
+    private <T> T call(Machine caller, Supplier<T> request, Runnable ifUndelivered) {
+        if (caller.isDead || world.hasViolation()) {
+            throw new Unanswered();
+        }
+        if (callers.contains(caller)) {
+            world.count("overlapping calls of one instance");
+        }
+        callers.add(caller);
+        try {
+            if (!travel(caller)) {
+                ifUndelivered.run();
+                throw timeOut(caller);
+            }
+            T answer = request.get();
+            if (!travel(caller)) {
+                world.count("lost answers");
+                throw timeOut(caller);
+            }
+            return answer;
+        } finally {
+            callers.remove(callers.size() - 1);
+        }
+    }
+
+    /** Returns whether the message arrives. */
+    private boolean travel(Machine caller) {
+        block(caller, Duration.ofNanos(world.between(100_000, world.oneIn(10) ? 8_000_000 : 1_500_000)));
+        return isReachable(caller) && !(world.now() < caller.flakyUntil && world.oneIn(3));
+    }
+
+    /** Only the lowest call of the stack hangs, as it delays no other one. */
+    private Unanswered timeOut(Machine caller) {
+        if (callers.size() == 1 && world.oneIn(3)) {
+            long timeout = world.between(0, lease / 4);
+            caller.troubleUntil(world.now() + timeout);
+            block(caller, Duration.ofMillis(timeout));
+        }
+        return new Unanswered();
+    }
+
+    private void block(Machine caller, Duration duration) {
+        world.pass(duration);
+        while (world.now() < caller.pausedUntil) {
+            // The calls below this one cannot return either
+            for (Machine below : callers) {
+                if (below.pausedUntil < caller.pausedUntil) {
+                    below.pauseUntil(caller.pausedUntil);
+                    below.silenceUntil(caller.pausedUntil);
+                }
+            }
+            world.pass(Duration.ofMillis(caller.pausedUntil - world.now()));
+        }
+    }
+
+    private static final class Unanswered extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        Unanswered() {
+            super("The store does not answer.", null, false, false);
+        }
+    }
+}

@@ -1,0 +1,215 @@
+package io.coordination.job;
+
+import io.coordination.job.JobRun.Outcome;
+import io.coordination.job.JobStore.Change;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Checks which ticks of one job run, when, and how often. It checks claims before they meet the lock, so that the lock hides no fault. */
+final class TickInvariants {
+
+    /** An estimate of the store's clock may be wrong by the time of a call, and by the drift since then. */
+    static final long TOLERANCE = 100;
+
+    final WalkJob job;
+    final HistoryInvariants history;
+
+    private final World world;
+    private final long lease;
+    private final NavigableMap<Long, List<Attempt>> scheduled = new TreeMap<>();
+    private final Map<Long, List<Attempt>> manual = new HashMap<>();
+    private final Map<Machine, Attempt> lastClaims = new HashMap<>();
+    private final List<Attempt> active = new ArrayList<>();
+
+    /** The claim in the row. */
+    private @Nullable Attempt stored;
+
+    private @Nullable Attempt lastRecorded;
+    private long createdAt = Long.MAX_VALUE;
+    private long writtenAt;
+    private long occupiedUntil;
+
+    TickInvariants(World world, WalkJob job, long lease) {
+        this.world = world;
+        this.job = job;
+        this.lease = lease;
+        history = new HistoryInvariants(world, job);
+    }
+
+    private List<Attempt> attemptsOf(JobTick tick) {
+        return (tick.cause() == JobTick.Cause.MANUAL ? manual : scheduled)
+                .computeIfAbsent(tick.time().toEpochMilli(), time -> new ArrayList<>());
+    }
+
+    // ---- safety
+
+    void written(Machine writer, Change change) {
+        world.log(() -> writer.name + " writes " + job.name() + ": "
+                + (change.history() + change.next().state()).replace("\n", " | "));
+        JobText.history(change.history()).forEach(run -> recorded(writer, run));
+        Claim running = JobText.state(job.name(), change.next()).running();
+        Attempt before = stored;
+        if (before != null && !before.claim.isSameAs(running)) {
+            world.require(running == null, "a claim replaces another one", before);
+            world.require(!before.hasStarted || before.recorded != null, "a run is missing in the history", before);
+            history.closed();
+            occupiedUntil = world.now();
+        }
+        stored = running == null
+                ? null
+                : attemptsOf(running.tick()).stream()
+                        .filter(attempt -> attempt.claim.isSameAs(running))
+                        .findAny()
+                        .orElseGet(() -> claimed(new Attempt(job.name(), writer, running)));
+        world.require(
+                stored == null || stored.equals(before) || stored.recorded == null || stored.equals(lastRecorded),
+                "a crashed run claims the job again after a later run",
+                job.name());
+        writtenAt = world.now();
+        createdAt = Math.min(createdAt, writtenAt);
+    }
+
+    private Attempt claimed(Attempt attempt) {
+        List<Attempt> earlier = attemptsOf(attempt.claim.tick());
+        world.require(attempt.tick() <= world.now() + TOLERANCE, "a tick runs early", attempt);
+        if (attempt.isRetry()) {
+            world.require(
+                    earlier.stream().anyMatch(other -> other.recorded == Outcome.CRASHED),
+                    "a tick is repeated without a crash",
+                    attempt);
+        } else if (!attempt.isManual()) {
+            checkTime(attempt);
+        }
+        earlier.add(attempt);
+        lastClaims.put(attempt.machine, attempt);
+        return attempt;
+    }
+
+    private void checkTime(Attempt attempt) {
+        long tick = attempt.tick();
+        long since = attempt.machine.startedAt + job.initialDelay() - TOLERANCE;
+        world.require(world.now() >= since, "a tick runs within the initial delay", attempt);
+        world.require(tick >= history.earliestTick() - TOLERANCE, "a tick follows the last one too soon", attempt);
+        if (job.expected() instanceof ExpectedTicks.Listed listed) {
+            world.require(listed.times().contains(tick), "a tick is not in the schedule", attempt);
+            world.require(job.catchUp() > 0 || tick >= since, "a missed tick runs without catchUp", attempt);
+        }
+        // The limit applies to each schedule
+        world.require(
+                job.schedules().size() > 1
+                        || job.expected().between(tick, attempt.claimedAt()).size() <= job.catchUp(),
+                "more ticks are made up than catchUp allows",
+                attempt);
+        if (attempt.claim.tick().cause() == JobTick.Cause.CATCH_UP) {
+            world.count("ticks made up");
+        }
+    }
+
+    private void recorded(Machine writer, JobRun run) {
+        Attempt attempt = attemptsOf(run.tick()).stream()
+                .filter(each -> each.claim.startedAt().equals(run.startedAt())
+                        && each.machine.name.equals(run.instance()))
+                .findAny()
+                .orElse(null);
+        lastRecorded = attempt;
+        if (attempt == null) {
+            world.require(false, "the history has a run without a claim", run);
+        } else if (attempt.machine.equals(writer)) {
+            history.reported(attempt, run);
+        } else {
+            world.require(world.now() - writtenAt >= lease - TOLERANCE, "a crash is recorded within the lease", attempt);
+            world.require(
+                    !attempt.isAnswered || attempt.machine.silencedUntil >= writtenAt,
+                    "a healthy instance is taken for crashed",
+                    attempt);
+            world.count(attempt.machine.isDead ? "crashes" : "wrong suspicions");
+            history.suspected(attempt, run);
+        }
+    }
+
+    /** {@link Firing#begin} has returned this tick. Returns null after a violation. */
+    @Nullable
+    Attempt answered(Machine machine, JobTick tick) {
+        Attempt attempt = lastClaims.remove(machine);
+        if (attempt == null || !attempt.claim.tick().equals(tick)) {
+            world.require(false, "a run begins without a claim", job.name() + " " + tick + " on " + machine.name);
+            return null;
+        }
+        attempt.isAnswered = true;
+        forgetEndedRuns();
+        active.forEach(other -> world.require(isExcused(attempt, other), "two runs overlap", List.of(other, attempt)));
+        active.add(attempt);
+        return attempt;
+    }
+
+    void started(Attempt attempt) {
+        world.log(() -> attempt + " starts");
+        List<Attempt> earlier = attemptsOf(attempt.claim.tick()).stream()
+                .filter(other -> other.hasStarted)
+                .toList();
+        attempt.hasStarted = true;
+        earlier.forEach(
+                other -> world.require(isExcused(attempt, other), "a tick runs twice", List.of(other, attempt)));
+        world.require(earlier.size() <= job.retries(), "a tick runs more often than retriesAfterCrash allows", attempt);
+        world.count(!earlier.isEmpty() ? "repeats" : attempt.isManual() ? "manual runs" : "runs");
+    }
+
+    /** Each crash was checked when it was recorded. */
+    private static boolean isExcused(Attempt one, Attempt other) {
+        return one.wasTakenForCrashed || other.wasTakenForCrashed;
+    }
+
+    // ---- liveness
+
+    private void forgetEndedRuns() {
+        for (Attempt attempt : active) {
+            occupiedUntil = Math.max(occupiedUntil, attempt.machine.isDead ? 0 : Math.min(attempt.endedAt, world.now()));
+        }
+        active.removeIf(attempt -> !attempt.isRunning());
+    }
+
+    boolean isClaimed() {
+        return stored != null;
+    }
+
+    /** This instance and the store have been there since this time, at which a tick was due. */
+    void requireAClaimSince(long time, Machine healthy) {
+        forgetEndedRuns();
+        world.count("punctual ticks");
+        world.require(
+                stored != null || occupiedUntil >= time - TOLERANCE,
+                "a tick is missed although an instance and the store are there",
+                job.name() + " on " + healthy.name);
+    }
+
+    /** The faults have ended long ago, at {@code time}. */
+    void requireAllTicksUntil(long time) {
+        world.require(stored == null || stored.claimedAt() > time, "a claim stays in the store", job.name());
+        if (!job.hasBothChoices()) {
+            return;
+        }
+        long first = job.expected() instanceof ExpectedTicks.Listed
+                ? createdAt
+                : scheduled.entrySet().stream()
+                        .filter(tick -> tick.getValue().stream().anyMatch(attempt -> attempt.recorded != null))
+                        .mapToLong(Map.Entry::getKey)
+                        .findFirst()
+                        .orElseThrow();
+        for (long tick : job.expected().between(first, time)) {
+            List<Attempt> attempts = scheduled.getOrDefault(tick, List.of());
+            if (attempts.stream().noneMatch(Attempt::isComplete)) {
+                world.count("ticks that have used up their retries");
+                world.require(
+                        attempts.stream().filter(each -> each.wasTakenForCrashed).count() > job.retries(),
+                        "a tick is lost although both choices are on",
+                        job.name() + " " + Instant.ofEpochMilli(tick) + " " + attempts);
+            }
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package io.coordination.job;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Faults that wait until an instance reaches a point of a job. */
+final class Traps {
+
+    enum Point {
+        BEFORE_THE_CLAIM,
+        /** The store has written the claim, and has not answered yet. */
+        AFTER_THE_CLAIM,
+        BEFORE_THE_LOCK,
+        IN_THE_RUN,
+        BEFORE_THE_END_IS_WRITTEN,
+        AFTER_THE_END_IS_WRITTEN
+    }
+
+    private record Place(String job, Point point) {}
+
+    private final Map<Place, Consumer<SimulatedInstance>> faults = new HashMap<>();
+
+    void set(String job, Point point, Consumer<SimulatedInstance> fault) {
+        faults.put(new Place(job, point), fault);
+    }
+
+    boolean isSet(String job, Point point) {
+        return faults.containsKey(new Place(job, point));
+    }
+
+    void reached(String job, Point point, SimulatedInstance instance) {
+        Consumer<SimulatedInstance> fault = faults.remove(new Place(job, point));
+        if (fault != null) {
+            fault.accept(instance);
+        }
+    }
+
+    void clear() {
+        faults.clear();
+    }
+}

@@ -1,0 +1,75 @@
+package io.coordination.job;
+
+import io.coordination.spring.job.CronTimes;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** A job as an application declares it, with the ticks that it expects. */
+record WalkJob(
+        String name, List<Schedule> schedules, ExpectedTicks expected, long initialDelay, int retries, int catchUp) {
+
+    static WalkJob cron(String name, LongStream times, String... expressions) {
+        List<Schedule> schedules = Stream.of(expressions)
+                .<Schedule>map(expression -> cached(CronTimes.of(expression, ZoneId.of("Europe/Berlin"), ZoneOffset.UTC)))
+                .toList();
+        return new WalkJob(name, schedules, ExpectedTicks.Listed.of(times), 0, 0, 0);
+    }
+
+    /** Saves a third of the time of a year. A result holds for all arguments between the one that was asked and itself. */
+    private static Schedule.Cron cached(Schedule.Cron cron) {
+        NavigableMap<Instant, Instant> earliestArguments = new TreeMap<>();
+        return new Schedule.Cron(cron.expression(), after -> {
+            Map.Entry<Instant, Instant> known = earliestArguments.higherEntry(after);
+            if (known != null && !after.isBefore(known.getValue())) {
+                return known.getKey();
+            }
+            Instant next = Objects.requireNonNull(cron.next().apply(after));
+            earliestArguments.put(next, after);
+            return next;
+        });
+    }
+
+    static WalkJob rate(Duration period) {
+        return new WalkJob(
+                "rate", List.of(new Schedule.FixedRate(period)), new ExpectedTicks.Rate(period.toMillis()), 0, 0, 0);
+    }
+
+    static WalkJob delay(Duration delay, Duration initialDelay) {
+        return new WalkJob(
+                "delay",
+                List.of(new Schedule.FixedDelay(delay)),
+                new ExpectedTicks.Delay(delay.toMillis()),
+                initialDelay.toMillis(),
+                0,
+                0);
+    }
+
+    WalkJob with(int retriesAfterCrash, int ticks) {
+        return new WalkJob(
+                name + "/" + retriesAfterCrash + "/" + ticks, schedules, expected, initialDelay, retriesAfterCrash, ticks);
+    }
+
+    /** No outage of a walk is longer than this catchUp. */
+    WalkJob withBothChoices(int retriesAfterCrash) {
+        return with(retriesAfterCrash, JobSettings.MAXIMUM_CATCH_UP);
+    }
+
+    boolean hasBothChoices() {
+        return retries > 0 && catchUp == JobSettings.MAXIMUM_CATCH_UP;
+    }
+
+    JobSettings settings(long lease) {
+        return JobSettings.of(Duration.ofMillis(lease))
+                .withRetriesAfterCrash(retries)
+                .withCatchUp(catchUp);
+    }
+}

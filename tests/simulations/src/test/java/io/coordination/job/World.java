@@ -1,0 +1,103 @@
+package io.coordination.job;
+
+import io.coordination.test.VirtualTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The time, the random numbers and the findings of one walk. Times are milliseconds since 1970, by the clock of the store. */
+final class World {
+
+    final Random random;
+
+    private final VirtualTime time = new VirtualTime();
+    private final long origin;
+    private final Map<String, Integer> counts;
+    private final @Nullable StringBuilder trace;
+
+    /** It is kept and not thrown, because the shipped code catches whatever a call of the store throws. */
+    private @Nullable AssertionError violation;
+
+    World(long seed, long origin, Map<String, Integer> counts, @Nullable StringBuilder trace) {
+        // The first numbers of neighbouring seeds are alike
+        this.random = new Random(seed * 0x9E3779B97F4A7C15L);
+        this.origin = origin;
+        this.counts = counts;
+        this.trace = trace;
+    }
+
+    long nanos() {
+        return time.nanos();
+    }
+
+    long now() {
+        return origin + nanos() / 1_000_000;
+    }
+
+    void at(long millis, Runnable event) {
+        atNanos((millis - origin) * 1_000_000, event);
+    }
+
+    void after(long millis, Runnable event) {
+        atNanos(nanos() + millis * 1_000_000, event);
+    }
+
+    void atNanos(long nanos, Runnable event) {
+        Object unused = time.at(nanos, () -> {
+            try {
+                if (violation == null) {
+                    event.run();
+                }
+            } catch (RuntimeException failure) {
+                violation = violation == null ? new AssertionError("an exception is thrown", failure) : violation;
+            }
+        });
+    }
+
+    /** Runs other events meanwhile. An event may call this too, and then stands for a blocked thread. */
+    void pass(Duration duration) {
+        time.advance(duration);
+    }
+
+    long between(long least, long most) {
+        return random.nextLong(least, most + 1);
+    }
+
+    boolean oneIn(int cases) {
+        return random.nextInt(cases) == 0;
+    }
+
+    <T> T oneOf(List<T> values) {
+        return values.get(random.nextInt(values.size()));
+    }
+
+    void count(String event) {
+        counts.merge(event, 1, Integer::sum);
+    }
+
+    void log(Supplier<String> event) {
+        if (trace != null && violation == null) {
+            trace.append(Instant.ofEpochMilli(now())).append(' ').append(event.get()).append('\n');
+        }
+    }
+
+    void require(boolean holds, String fault, Object subject) {
+        if (!holds && violation == null) {
+            violation = new AssertionError(fault + "\nat " + Instant.ofEpochMilli(now()) + ": " + subject);
+        }
+    }
+
+    boolean hasViolation() {
+        return violation != null;
+    }
+
+    void throwViolation() {
+        if (violation != null) {
+            throw violation;
+        }
+    }
+}
