@@ -1,5 +1,9 @@
 package io.coordination.compatibility.data;
 
+import io.coordination.jdbc.JobTable;
+import java.util.Enumeration;
+import java.util.Collections;
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -41,15 +45,23 @@ record Build(String name, ClassLoader classes, String application) {
     }
 
     private void run(String step, Sample sample, Store store) throws Exception {
+        Object unused = call(Sample.class, step, sample.name(), store.connections(), application);
+    }
+
+    /** Calls a static method of this build's copy of a class. No other method of the class has that name. */
+    @Nullable
+    Object call(Class<?> type, String name, Object... arguments) throws Exception {
         Thread thread = Thread.currentThread();
         ClassLoader usual = thread.getContextClassLoader();
-        // Spring reads the scripts for Redis through it
+        // Spring reads the scripts for Redis, and the auto-configurations, through it
         thread.setContextClassLoader(classes);
         try {
-            Method method = classes.loadClass(Sample.class.getName())
-                    .getDeclaredMethod(step, String.class, Object.class, String.class);
+            Method method = Stream.of(classes.loadClass(type.getName()).getDeclaredMethods())
+                    .filter(each -> each.getName().equals(name))
+                    .findAny()
+                    .orElseThrow();
             method.setAccessible(true);
-            method.invoke(null, sample.name(), store.connections(), application);
+            return method.invoke(null, arguments);
         } catch (InvocationTargetException failed) {
             throw new AssertionError(failed.getCause().getMessage(), failed.getCause());
         } finally {
@@ -83,6 +95,15 @@ record Build(String name, ClassLoader classes, String application) {
         @Override
         public @Nullable URL getResource(String name) {
             return name.startsWith("io/coordination/") ? findResource(name) : super.getResource(name);
+        }
+
+        /** Hides the lists of today's auto-configurations and factories. */
+        @Override
+        public Enumeration<URL> getResources(String name) throws IOException {
+            String todaysStarter = JobTable.class.getProtectionDomain().getCodeSource().getLocation().getPath();
+            return Collections.enumeration(Collections.list(super.getResources(name)).stream()
+                    .filter(url -> !url.getPath().contains(todaysStarter))
+                    .toList());
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.coordination.compatibility.data;
 
+import io.coordination.jdbc.JobTable;
 import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.InboxTable;
 import io.coordination.jdbc.LockTable;
@@ -31,7 +32,8 @@ record Tables(DataSource connections, String doubled) implements Store {
             FenceTable.SCRIPT,
             InboxTable.SCRIPT,
             OutboxTable.SCRIPT,
-            MailboxTable.SCRIPT);
+            MailboxTable.SCRIPT,
+ JobTable.SCRIPT);
     private static final Pattern TABLE = Pattern.compile("create table if not exists (\\w+)");
     private static final String END = ";\n";
 

@@ -67,6 +67,11 @@ final class Applications implements AutoCloseable {
         processes.put(node, Jvm.start(application, arguments, logs.resolve(node + ".log")));
     }
 
+    /** The URL of the database, with the delay of a network. */
+    String distantUrl() {
+        return database.url() + "&socketFactory=" + DelayedSockets.class.getName();
+    }
+
     void kill(String node) throws InterruptedException {
         processes.get(node).destroyForcibly().waitFor();
     }

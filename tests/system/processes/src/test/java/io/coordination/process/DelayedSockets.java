@@ -12,7 +12,7 @@ import javax.net.SocketFactory;
 /** Delays each request to PostgreSQL, as a network does. The driver creates it by its name, and connects the sockets itself. */
 public final class DelayedSockets extends SocketFactory {
 
-    private static final Duration DELAY = Duration.ofMillis(2);
+    static final Duration DELAY = Duration.ofMillis(2);
 
     @Override
     public Socket createSocket() {

@@ -1,0 +1,125 @@
+package io.coordination.compatibility.data;
+
+import io.coordination.jdbc.JobTable;
+import io.coordination.job.JobRun;
+import io.coordination.job.ScheduledJobs;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.context.ConfigurableApplicationContext;
+import static org.assertj.core.api.Assertions.assertThat;
+/** An application of release 0.2 and one of today have the same job, as during a rolling update. */
+class ReleasedJobsTests {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private final Build released = Build.released("0.2", Build.APPLICATION);
+    private final Deque<ConfigurableApplicationContext> applications = new ArrayDeque<>();
+    private final AtomicInteger running = new AtomicInteger();
+    private final AtomicInteger overlaps = new AtomicInteger();
+
+    ReleasedJobsTests() throws IOException {}
+
+    @AfterEach
+    void stopApplications() {
+        applications.forEach(ConfigurableApplicationContext::close);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRESQL", "REDIS"})
+    void aReleasedInstanceAndTodaysNeverRunAJobAtTheSameTime(StoreKind kind) throws Exception {
+        Store store = kind.create();
+        store.createTables(released);
+        store.createTables(Build.TODAY);
+
+        ScheduledJobs jobs = assertRunsTakeTurns(store);
+
+        assertThat(jobs.warning()).isEmpty();
+    }
+
+    @Test
+    void theReleasedTablesAloneKeepAJobRunning() throws Exception {
+        Store store = StoreKind.POSTGRESQL.create();
+        store.createTables(released);
+
+        ScheduledJobs jobs = assertRunsTakeTurns(store);
+
+        assertThat(jobs.warning()).get().asString().contains(JobTable.SCRIPT);
+    }
+
+    /** Returns the jobs of today's instance. */
+    private ScheduledJobs assertRunsTakeTurns(Store store) throws Exception {
+        Job old = new Job();
+        Job today = new Job();
+        start(released, store, old);
+        ScheduledJobs jobs = start(Build.TODAY, store, today).getBean(ScheduledJobs.class);
+
+        assertWaitsFor(old, today);
+        assertWaitsFor(today, old);
+        assertWaitsFor(old, today);
+
+        assertThat(jobs.histories().get("invoices")).anyMatch(run -> run.outcome() == JobRun.Outcome.SUCCEEDED);
+        return jobs;
+    }
+
+    /** Prolongs a run of {@code holder} until the scheduler of {@code other} has called the job three times. */
+    private void assertWaitsFor(Job holder, Job other) {
+        CountDownLatch end = new CountDownLatch(1);
+        holder.endOfNextRun.set(end);
+        try {
+            await(() -> holder.endOfNextRun.get() == null);
+            int calls = other.calls.get();
+            await(() -> other.calls.get() >= calls + 3);
+            assertThat(overlaps).as("runs that began during another one").hasValue(0);
+        } finally {
+            end.countDown();
+        }
+    }
+
+    private static void await(Callable<Boolean> condition) {
+        Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(condition);
+    }
+
+    private ConfigurableApplicationContext start(Build build, Store store, Job job) throws Exception {
+        ConfigurableApplicationContext application = (ConfigurableApplicationContext) build.call(
+                ScheduledInstance.class, "start", "box-" + applications.size(), store.connections(), job, job.calls);
+        applications.push(Objects.requireNonNull(application));
+        return application;
+    }
+
+    /** The body of the job in one instance. */
+    private final class Job implements Runnable {
+
+        final AtomicInteger calls = new AtomicInteger();
+        final AtomicReference<@Nullable CountDownLatch> endOfNextRun = new AtomicReference<>();
+
+        @Override
+        public void run() {
+            if (running.incrementAndGet() > 1) {
+                overlaps.incrementAndGet();
+            }
+            try {
+                CountDownLatch end = endOfNextRun.getAndSet(null);
+                if (end != null) {
+                    end.await();
+                }
+            } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+            } finally {
+                running.decrementAndGet();
+            }
+        }
+    }
+}

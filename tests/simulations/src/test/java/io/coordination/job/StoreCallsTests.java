@@ -1,0 +1,186 @@
+package io.coordination.job;
+
+import io.coordination.job.JobStore.Change;
+import io.coordination.job.JobStore.Rows;
+import io.coordination.test.VirtualTime;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Counts the calls of the store for jobs that are due at the same time on 20 instances. */
+class StoreCallsTests {
+
+    private static final int INSTANCES = 20;
+    private static final Duration PERIOD = Duration.ofMinutes(1);
+    private static final Hold HOLD = new Hold(Duration.ZERO, Duration.ofMinutes(10), false);
+    private static final Schedule EACH_MINUTE =
+            new Schedule.Cron("0 * * * * *", time -> time.truncatedTo(ChronoUnit.MINUTES).plus(PERIOD));
+
+    private final VirtualTime time = new VirtualTime();
+    private final CountingStore store = new CountingStore(new LocalJobStore(time));
+    private final List<Instance> instances = new ArrayList<>();
+    private final List<String> runs = new ArrayList<>();
+    private final Random random = new Random(1);
+
+    @ParameterizedTest(name = "{0} threads")
+    @CsvSource({"1, 4", "8, 4"})
+    void fiveHundredJobsCostAFewCallsForEachRun(int threads, int callsForEachRun) {
+        List<String> jobs = start(500, EACH_MINUTE, threads);
+
+        pass(PERIOD);
+
+        System.out.println("## " + store.calls + " " + store.rows);
+        assertThat(runs).containsExactlyInAnyOrderElementsOf(jobs);
+        assertThat(store.calls).isLessThanOrEqualTo(callsForEachRun * jobs.size());
+    }
+
+    @Test
+    void oneJobCostsAFewCallsForEachInstance() {
+        start(1, EACH_MINUTE, 1);
+
+        pass(PERIOD);
+
+        System.out.println("## " + store.calls + " " + store.rows);
+        assertThat(runs).hasSize(1);
+        assertThat(store.calls).isLessThanOrEqualTo(4 * INSTANCES);
+    }
+
+    @Test
+    void jobsThatAreNotDueCostEachInstanceOneCallInFiveMinutes() {
+        start(500, new Schedule.Cron("never", time -> null), 1);
+
+        pass(Duration.ofMinutes(5));
+
+        assertThat(store.calls).isEqualTo(INSTANCES);
+    }
+
+    /** Returns the names of the jobs. The calls of the start are not counted. */
+    private List<String> start(int count, Schedule schedule, int threads) {
+        List<String> jobs = IntStream.range(0, count).mapToObj(number -> "job-" + number).toList();
+        for (int number = 0; number < INSTANCES; number++) {
+            Instance instance = new Instance("node-" + number, threads);
+            instances.add(instance);
+            jobs.forEach(job -> instance.add(job, schedule));
+        }
+        settle();
+        store.calls = 0;
+        store.rows = 0;
+        return jobs;
+    }
+
+    private void pass(Duration duration) {
+        for (long second = 0; second < duration.toSeconds(); second++) {
+            time.advance(Duration.ofSeconds(1));
+            settle();
+        }
+    }
+
+    /** All instances are equally fast: each takes one step in turn. */
+    private void settle() {
+        while (instances.stream().anyMatch(Instance::hasWork)) {
+            instances.forEach(Instance::step);
+        }
+    }
+
+    /** A registry with its worker, and the threads of its scheduler. */
+    private final class Instance {
+
+        private final Queue<Runnable> rounds = new ArrayDeque<>();
+        private final Queue<Map.Entry<String, Firing>> waiting = new ArrayDeque<>();
+        private final List<Firing> running = new ArrayList<>();
+        private final JobRegistry registry;
+        private final int threads;
+
+        Instance(String node, int threads) {
+            this.registry = new JobRegistry(
+                    () -> store, node, () -> Long.toHexString(random.nextLong()), rounds::add, time, time);
+            this.threads = threads;
+        }
+
+        void add(String job, Schedule schedule) {
+            JobRegistry.Registration unused = registry.add(
+                    job,
+                    JobSettings.of(Duration.ofSeconds(30)),
+                    schedule,
+                    Duration.ZERO,
+                    firing -> waiting.add(Map.entry(job, firing)));
+        }
+
+        boolean hasWork() {
+            return !rounds.isEmpty() || !waiting.isEmpty() || !running.isEmpty();
+        }
+
+        /** Each thread ends its run, or claims a job. Then the worker has one round. */
+        void step() {
+            int free = threads - running.size();
+            for (Firing firing : running) {
+                Object unused = firing.end(new Ending.Ran(null));
+            }
+            running.clear();
+            while (free > 0 && !waiting.isEmpty()) {
+                Map.Entry<String, Firing> call = waiting.remove();
+                if (!call.getValue().endIfTaken()) {
+                    free--;
+                    claim(call.getKey(), call.getValue());
+                }
+            }
+            if (!rounds.isEmpty()) {
+                rounds.remove().run();
+            }
+        }
+
+        private void claim(String job, Firing firing) {
+            if (firing.begin(HOLD) != null) {
+                runs.add(job);
+                running.add(firing);
+            }
+        }
+    }
+
+    private static final class CountingStore implements JobStore {
+
+        private final JobStore store;
+        int calls;
+
+        /** Read or written. */
+        int rows;
+
+        CountingStore(JobStore store) {
+            this.store = store;
+        }
+
+        @Override
+        public Rows read(List<String> jobs) {
+            count(jobs);
+            return store.read(jobs);
+        }
+
+        @Override
+        public Set<String> replace(List<Change> changes) {
+            count(changes);
+            return store.replace(changes);
+        }
+
+        @Override
+        public Map<String, String> histories(List<String> jobs) {
+            count(jobs);
+            return store.histories(jobs);
+        }
+
+        private void count(List<?> jobs) {
+            calls++;
+            rows += jobs.size();
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package io.coordination.process;
+
+import io.coordination.redis.RealRedis;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import static org.assertj.core.api.Assertions.assertThat;
+import static io.coordination.process.Applications.await;
+import static io.coordination.process.SchedulingInstance.PLAIN;
+import static io.coordination.process.SchedulingInstance.RELIABLE;
+
+import java.util.stream.LongStream;
+
+/** Three processes share two jobs that are due each second. One is killed in a run of both, and a second one is paused in a run. */
+@EnabledOnOs(OS.LINUX)
+class KilledJobTests {
+
+    private static final long PERIOD_MILLIS = 1_000;
+
+    /** Attempts and work have no unique key, so that a repeated tick shows. */
+    private static final String TABLES = """
+            create table hold (job text);
+            create table attempt (
+                id bigint generated always as identity, job text, tick bigint, number int, cause text, node text, held boolean,
+                began timestamptz default clock_timestamp());
+            create table work (attempt bigint, ended timestamptz default clock_timestamp());
+            create view done as select * from attempt join work on work.attempt = attempt.id;
+            create table history (
+                job text, tick bigint, number int, cause text, node text, outcome text, primary key (job, tick, number, node, outcome))
+            """;
+
+    private record Attempt(long tick, int number, String node) {}
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRESQL", "REDIS"})
+    @Timeout(300)
+    void aKilledRunIsLostByDefaultAndRepeatedOnceOnRequest(Store store) throws Exception {
+        try (Applications cluster = new Applications("killed-job-" + store.name().toLowerCase(Locale.ROOT))) {
+            cluster.jdbc.execute(TABLES);
+            // The first process is alone, so that it gets a run of both jobs
+            start(cluster, store, "a");
+            awaitTicks(cluster, 1);
+            Attempt lost = hold(cluster, PLAIN);
+            Attempt killed = hold(cluster, RELIABLE);
+            start(cluster, store, "b", "c");
+            await("three processes run", () -> cluster.number("select count(*) from event") == 3);
+
+            cluster.kill("a");
+            start(cluster, store, "d");
+            awaitTicks(cluster, 2);
+
+            Attempt paused = hold(cluster, RELIABLE);
+            cluster.signal(paused.node(), "STOP");
+            await("another process repeats the paused run", () -> doneTicks(cluster, RELIABLE).contains(paused.tick()));
+            cluster.signal(paused.node(), "CONT");
+            cluster.sendLine(paused.node());
+            awaitTicks(cluster, 3);
+            cluster.killAll();
+
+            assertLostOnlyTheInterruptedTick(cluster, lost);
+            assertEachTickDoneOnce(cluster, List.of(killed, paused));
+            assertNoOverlap(cluster);
+            assertHistoryMatches(cluster);
+        }
+    }
+
+    private static void start(Applications cluster, Store store, String... nodes) throws IOException {
+        Map<String, Object> properties = new HashMap<>(Map.of(
+                "spring.datasource.url", cluster.distantUrl(),
+                "spring.task.scheduling.pool.size", 2,
+                "coordination.jdbc.initialize-schema", "always"));
+        if (store == Store.REDIS) {
+            properties.put("coordination.store", "redis");
+            properties.put("process.redis", RealRedis.connections().getPort());
+        }
+        for (String node : nodes) {
+            cluster.start(SchedulingInstance.class, node, properties);
+        }
+    }
+
+    /** Waits until each job has done so many ticks that are still in the future. */
+    private static void awaitTicks(Applications cluster, int ticks) {
+        long now = System.currentTimeMillis();
+        for (String job : List.of(PLAIN, RELIABLE)) {
+            await(
+                    job + " has run " + ticks + " times",
+                    () -> cluster.number("select count(*) from done where job = ? and tick > ?", job, now) >= ticks);
+        }
+    }
+
+    /** Returns the next run of the job, once it waits before its commit. */
+    private static Attempt hold(Applications cluster, String job) {
+        cluster.jdbc.update("insert into hold values (?)", job);
+        await("a run of " + job + " waits", () -> cluster.number("select count(*) from hold") == 0);
+        return attempts(cluster, "attempt where held and job = ? order by id desc", job).get(0);
+    }
+
+    private static void assertLostOnlyTheInterruptedTick(Applications cluster, Attempt lost) {
+        assertThat(attempts(cluster, "attempt where job = ? order by id", PLAIN))
+                .as("runs of the job with the defaults")
+                .allMatch(attempt -> attempt.number() == 1)
+                .extracting(Attempt::tick)
+                .doesNotHaveDuplicates()
+                .isSorted();
+        assertThat(doneTicks(cluster, PLAIN))
+                .as("ticks that the job with the defaults has done")
+                .doesNotContain(lost.tick(), lost.tick() + PERIOD_MILLIS);
+        assertThat(attempts(cluster, "history where job = ? and outcome = 'CRASHED'", PLAIN))
+                .contains(lost);
+    }
+
+    private static void assertEachTickDoneOnce(Applications cluster, List<Attempt> interrupted) {
+        List<Long> ticks = doneTicks(cluster, RELIABLE);
+        assertThat(ticks)
+                .as("ticks that the reliable job has done")
+                .isEqualTo(LongStream.iterate(ticks.get(0), tick -> tick + PERIOD_MILLIS)
+                        .limit(ticks.size())
+                        .boxed()
+                        .toList());
+        for (Attempt first : interrupted) {
+            List<Attempt> all = attempts(cluster, "attempt where job = ? and tick = ? order by id", RELIABLE, first.tick());
+            assertThat(all).extracting(Attempt::number).containsExactly(1, 2);
+            assertThat(attempts(cluster, "done where job = ? and tick = ?", RELIABLE, first.tick()))
+                    .containsExactly(all.get(1));
+        }
+        assertThat(cluster.number("select count(*) - count(distinct tick) from attempt where job = ?", RELIABLE))
+                .as("repeated runs")
+                .isEqualTo(interrupted.size());
+        assertThat(attempts(cluster, "history where job = ? and outcome = 'CRASHED' order by tick", RELIABLE))
+                .isEqualTo(interrupted);
+        assertThat(attempts(cluster, "done where job = ? and cause = 'CATCH_UP'", RELIABLE))
+                .isNotEmpty();
+    }
+
+    private static void assertNoOverlap(Applications cluster) {
+        assertThat(cluster.jdbc.queryForList("""
+                        select * from done, attempt other
+                        where other.job = done.job and other.id <> done.id and other.began between done.began and done.ended
+                        """))
+                .as("runs that began during another one")
+                .isEmpty();
+    }
+
+    private static void assertHistoryMatches(Applications cluster) {
+        String succeeded = "select job, tick, number, cause, node from history where outcome = 'SUCCEEDED'";
+        String done = "select job, tick, number, cause, node from done";
+        assertThat(cluster.jdbc.queryForList(succeeded + " except " + done))
+                .as("successes in the history that have committed nothing")
+                .isEmpty();
+        // The next run copies the history, so the last one is missing
+        String beforeTheLast = " where id < (select max(id) from attempt where job = done.job)";
+        assertThat(cluster.jdbc.queryForList(done + beforeTheLast + " except " + succeeded))
+                .as("committed runs that the history lacks")
+                .isEmpty();
+    }
+
+    /** In the order of the runs. */
+    private static List<Long> doneTicks(Applications cluster, String job) {
+        return cluster.jdbc.queryForList("select tick from done where job = ? order by id", Long.class, job);
+    }
+
+    private static List<Attempt> attempts(Applications cluster, String from, Object... arguments) {
+        return cluster.jdbc.query(
+                "select tick, number, node from " + from,
+                (row, index) -> new Attempt(row.getLong(1), row.getInt(2), row.getString(3)),
+                arguments);
+    }
+}

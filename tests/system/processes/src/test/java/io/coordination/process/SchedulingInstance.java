@@ -1,0 +1,142 @@
+package io.coordination.process;
+
+import io.coordination.job.JobTick;
+import io.coordination.job.ScheduledJobs;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import javax.sql.DataSource;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import io.lettuce.core.resource.ClientResources;
+import io.lettuce.core.resource.NettyCustomizer;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import java.util.concurrent.locks.LockSupport;
+import io.coordination.annotation.SchedulerLock;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
+
+/**
+ * A process with two jobs that are due each second. Each run is reported in the table {@code attempt} at once, and in {@code work} by its
+ * transaction. A run that takes its job's row from {@code hold} waits for a line of input between the two.
+ */
+@Configuration(proxyBeanMethods = false)
+@EnableAutoConfiguration
+@EnableScheduling
+class SchedulingInstance {
+
+    static final String PLAIN = "plain";
+    static final String RELIABLE = "reliable";
+
+    private static final String EACH_SECOND = "* * * * * *";
+    private static final Semaphore lines = new Semaphore(0);
+
+    private final JdbcTemplate jdbc;
+    private final JdbcTemplate outsideTransaction;
+    private final ScheduledJobs jobs;
+    private final String node;
+
+    SchedulingInstance(DataSource dataSource, ScheduledJobs jobs, @Value("${coordination.node-id}") String node) {
+        this.jdbc = new JdbcTemplate(dataSource);
+        this.outsideTransaction = new JdbcTemplate(new DelegatingDataSource(dataSource));
+        this.jobs = jobs;
+        this.node = node;
+    }
+
+    public static void main(String[] arguments) throws IOException {
+        OrderingInstance.start(arguments, SchedulingInstance.class, DistantRedis.class)
+                .getBean(JdbcTemplate.class)
+                .update("insert into event values ('ready')");
+        OrderingInstance.forEachLine(lines::release);
+    }
+
+    @Scheduled(cron = EACH_SECOND)
+    @SchedulerLock(name = PLAIN)
+    @Transactional
+    void plain() {
+        run(PLAIN);
+    }
+
+    @Scheduled(cron = EACH_SECOND)
+    @SchedulerLock(name = RELIABLE, retriesAfterCrash = 2, catchUp = 1_000)
+    @Transactional
+    void reliable() {
+        run(RELIABLE);
+    }
+
+    private void run(String job) {
+        JobTick tick = jobs.currentTick().orElseThrow();
+        copyHistory(job);
+        Long attempt = outsideTransaction.queryForObject(
+                """
+                with taken as (delete from hold where job = ? returning job)
+                insert into attempt (job, tick, number, cause, node, held)
+                values (?, ?, ?, ?, ?, exists (select from taken)) returning id
+                """,
+                Long.class,
+                job,
+                job,
+                tick.time().toEpochMilli(),
+                tick.attempt(),
+                tick.cause().name(),
+                node);
+        if (Boolean.TRUE.equals(
+                outsideTransaction.queryForObject("select held from attempt where id = ?", Boolean.class, attempt))) {
+            lines.acquireUninterruptibly();
+        }
+        jdbc.update("insert into work (attempt) values (?)", attempt);
+    }
+
+    /** The store keeps only the last 20 runs, so each run saves those before it. */
+    private void copyHistory(String job) {
+        outsideTransaction.batchUpdate(
+                "insert into history values (?, ?, ?, ?, ?, ?) on conflict do nothing",
+                jobs.histories().getOrDefault(job, List.of()).stream()
+                        .map(run -> new Object[] {
+                            job,
+                            run.tick().time().toEpochMilli(),
+                            run.tick().attempt(),
+                            run.tick().cause().name(),
+                            run.instance(),
+                            run.outcome().name()
+                        })
+                        .toList());
+    }
+
+    /** Delays each request to Redis, as {@link DelayedSockets} does for PostgreSQL. */
+    @ConditionalOnProperty("process.redis")
+    static class DistantRedis {
+
+        @Bean
+        LettuceConnectionFactory redis(@Value("${process.redis}") int port) {
+            NettyCustomizer delay = new NettyCustomizer() {
+                @Override
+                public void afterChannelInitialized(Channel channel) {
+                    channel.pipeline().addFirst(new ChannelOutboundHandlerAdapter() {
+                        @Override
+                        public void flush(ChannelHandlerContext context) {
+                            LockSupport.parkNanos(DelayedSockets.DELAY.toNanos());
+                            context.flush();
+                        }
+                    });
+                }
+            };
+            return new LettuceConnectionFactory(
+                    new RedisStandaloneConfiguration("localhost", port),
+                    LettuceClientConfiguration.builder()
+                            .clientResources(ClientResources.builder().nettyCustomizer(delay).build())
+                            .build());
+        }
+    }
+}
