@@ -95,6 +95,18 @@
             <version>${shedlock.version}</version>
         </dependency>
         <dependency>
+            <groupId>net.javacrumbs.shedlock</groupId>
+            <artifactId>shedlock-provider-redis-spring</artifactId>
+            <!-- The nearest version to that of the other modules; it runs on their core -->
+            <version>7.2.0</version>
+            <exclusions>
+                <exclusion>
+                    <groupId>net.javacrumbs.shedlock</groupId>
+                    <artifactId>shedlock-core</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
             <groupId>com.baomidou</groupId>
             <artifactId>lock4j-core</artifactId>
             <version>${lock4j.version}</version>

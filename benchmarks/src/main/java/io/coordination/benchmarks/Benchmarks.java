@@ -4,6 +4,7 @@ import io.coordination.benchmarks.browsers.BrowsersSuite;
 import io.coordination.benchmarks.clock.ClocksSuite;
 import io.coordination.benchmarks.footprint.Footprint;
 import io.coordination.benchmarks.footprint.GrowthSuite;
+import io.coordination.benchmarks.jobs.JobsSuite;
 import io.coordination.benchmarks.listeners.ListenersSuite;
 import io.coordination.benchmarks.messages.MessagesSuite;
 import io.coordination.benchmarks.operation.OperationsSuite;
@@ -30,8 +31,8 @@ import java.util.Objects;
 /**
  * Runs the benchmarks that are named, or all, and writes a page of results for each. System properties: {@code rounds}, how
  * often each subject is measured (3); {@code millis}, the length of one iteration (1000); {@code results}, the folder of the
- * pages. {@link Selection}, {@link MessagesSuite}, {@link ListenersSuite} and {@link RecoverySuite} name the environment
- * variables.
+ * pages. {@link Selection}, {@link MessagesSuite}, {@link ListenersSuite}, {@link RecoverySuite} and {@link JobsSuite} name the
+ * environment variables.
  */
 public final class Benchmarks {
 
@@ -52,7 +53,8 @@ public final class Benchmarks {
         // An incomplete page must not replace the published one
         boolean isComplete = selection.isComplete()
                 && MessagesSuite.isComplete(System.getenv())
-                && RecoverySuite.isComplete(System.getenv());
+                && RecoverySuite.isComplete(System.getenv())
+ && JobsSuite.isComplete(System.getenv());
         String folder = isComplete ? "benchmarks/results" : "benchmarks/target/results";
         Path results = Path.of(System.getProperty("results", folder));
         for (String name : wanted) {
@@ -79,6 +81,7 @@ public final class Benchmarks {
         all.put("messages", () -> new MessagesSuite(rounds, iteration, System.getenv()).run());
         all.put("listeners", () -> new ListenersSuite(rounds, iteration, System.getenv()).run());
         all.put("recovery", () -> new RecoverySuite(rounds, iteration, System.getenv()).run());
+        all.put("jobs", () -> new JobsSuite(rounds, System.getenv()).run());
         all.put("copies", () -> new CopiesSuite().run());
         all.put("browsers", () -> new BrowsersSuite(rounds).run());
         all.put("page", PageSuite::run);

@@ -1,6 +1,9 @@
 package io.coordination.benchmarks.stores;
 
+import org.jspecify.annotations.Nullable;
 import java.io.BufferedOutputStream;
+import java.io.BufferedInputStream;
+import java.io.FilterInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,8 +38,10 @@ final class DelayingRelay implements Closeable {
     private final ServerSocket listener = new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
     private final int serverPort;
     private final long delayNanos;
+    private final @Nullable Tap tap;
 
-    DelayingRelay(int serverPort, Duration delay) throws IOException {
+    DelayingRelay(int serverPort, Duration delay, @Nullable Tap tap) throws IOException {
+        this.tap = tap;
         this.serverPort = serverPort;
         this.delayNanos = delay.toNanos();
         start(this::accept, listener);
@@ -58,10 +63,26 @@ final class DelayingRelay implements Closeable {
             client.setTcpNoDelay(true);
             server.setTcpNoDelay(true);
             BlockingQueue<Piece> answers = new LinkedBlockingQueue<>();
-            start(() -> client.getInputStream().transferTo(server.getOutputStream()), server);
+            start(() -> forward(client.getInputStream(), server.getOutputStream()), server);
             start(() -> receive(server, answers), server);
             deliver(answers, client);
         }
+    }
+
+    private void forward(InputStream client, OutputStream server) throws IOException {
+        if (tap == null) {
+            client.transferTo(server);
+            return;
+        }
+        // The buffer reads only through this method
+        tap.read(new BufferedInputStream(new FilterInputStream(client) {
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                int count = client.read(bytes, offset, length);
+                server.write(bytes, offset, Math.max(0, count));
+                return count;
+            }
+        }, BUFFER_BYTES));
     }
 
     private void receive(Socket server, BlockingQueue<Piece> answers) throws IOException {

@@ -23,23 +23,27 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /** The locks of other libraries. All but Redisson use the connections of the application. */
-final class OtherLibraries {
+public final class OtherLibraries {
 
     /** ShedLock cannot wait, so a refused thread retries. This is the default pause of {@code JdbcLockRegistry}. */
     static final Duration SHEDLOCK_RETRY = Duration.ofMillis(100);
 
-    static final Duration EXPIRY = Duration.ofSeconds(30);
+    public static final Duration EXPIRY = Duration.ofSeconds(30);
 
     private OtherLibraries() {}
 
-    static Locker shedLock(Instance instance) {
-        JdbcTemplate jdbc = instance.bean(JdbcTemplate.class);
+    /** Creates its table too. */
+    public static LockProvider shedLockProvider(JdbcTemplate jdbc) {
         jdbc.execute("create table if not exists shedlock (name varchar(64) primary key, lock_until timestamp not null,"
                 + " locked_at timestamp not null, locked_by varchar(255) not null)");
-        LockProvider provider = new JdbcTemplateLockProvider(JdbcTemplateLockProvider.Configuration.builder()
+        return new JdbcTemplateLockProvider(JdbcTemplateLockProvider.Configuration.builder()
                 .withJdbcTemplate(jdbc)
                 .usingDbTime()
                 .build());
+    }
+
+    static Locker shedLock(Instance instance) {
+        LockProvider provider = shedLockProvider(instance.bean(JdbcTemplate.class));
         return key -> {
             while (true) {
                 Optional<SimpleLock> lock =

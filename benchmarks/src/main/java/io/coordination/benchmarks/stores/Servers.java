@@ -35,6 +35,21 @@ public final class Servers implements Closeable {
 
     /** The same for one of several databases of the server. It is created when it is first named. */
     public List<String> properties(Store store, Duration delay, String database) throws IOException {
+        int port = port(store, database);
+        return store.properties(delay.isZero() ? port : relay(new DelayingRelay(port, delay, null)), database);
+    }
+
+    /** The same, with a tap that reads all requests. */
+    public List<String> properties(Store store, Duration delay, String database, Tap tap) throws IOException {
+        return store.properties(relay(new DelayingRelay(port(store, database), delay, tap)), database);
+    }
+
+    private int relay(DelayingRelay relay) {
+        running.push(relay);
+        return relay.port();
+    }
+
+    private int port(Store store, String database) throws IOException {
         Integer port = ports.get(store);
         if (port == null) {
             port = switch (store) {
@@ -48,12 +63,7 @@ public final class Servers implements Closeable {
             String url = "jdbc:postgresql://" + Loopback.host() + ":" + port + "/postgres?user=postgres";
             new JdbcTemplate(new DriverManagerDataSource(url)).execute("create database " + database);
         }
-        if (delay.isZero()) {
-            return store.properties(port, database);
-        }
-        DelayingRelay relay = new DelayingRelay(port, delay);
-        running.push(relay);
-        return store.properties(relay.port(), database);
+        return port;
     }
 
     private int startPostgres() throws IOException {

@@ -1,0 +1,88 @@
+package io.coordination.benchmarks.jobs;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.jdbc.core.JdbcTemplate;
+import net.javacrumbs.shedlock.core.ClockProvider;
+import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.core.LockingTaskExecutor;
+import net.javacrumbs.shedlock.provider.redis.spring.RedisLockProvider;
+import io.coordination.benchmarks.stores.OtherLibraries;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.scheduling.support.CronTrigger;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
+import java.util.concurrent.ScheduledFuture;
+
+/** One instance, whose jobs are added and removed while it runs. For one thread. */
+@EnableScheduling
+class Application {
+
+    private final ApplicationContext context;
+    private final Map<String, Object> properties = new HashMap<>();
+    private final List<Runnable> removals = new ArrayList<>();
+
+    Application(ApplicationContext context, ConfigurableEnvironment environment) {
+        this.context = context;
+        environment.getPropertySources().addFirst(new MapPropertySource("jobs", properties));
+    }
+
+    /** The starter takes part in scheduling only if the application has a job at its start. */
+    @Bean
+    Job yearlyJob() {
+        return new Job("yearly", new Runs());
+    }
+
+    void setSchedulerThreads(int threads) {
+        scheduler().setPoolSize(threads);
+    }
+
+    /** Spring initializes each bean as it does at a start. */
+    void addOwnJobs(List<String> names, String cron, Runs runs) {
+        AutowireCapableBeanFactory beans = context.getAutowireCapableBeanFactory();
+        properties.put(Job.CRON_PROPERTY, cron);
+        for (String name : names) {
+            Object bean = beans.initializeBean(new Job(name, runs), name);
+            removals.add(() -> beans.destroyBean(bean));
+        }
+    }
+
+    /** Uses the executor that ShedLock's annotation calls, because that annotation cannot take a name from its bean. */
+    void addShedLockJobs(List<String> names, String cron, Duration lockAtLeastFor, Runs runs) {
+        LockingTaskExecutor executor = new DefaultLockingTaskExecutor(shedLockProvider());
+        for (String name : names) {
+            Runnable job = () -> runs.add(name);
+            Runnable locked = () -> executor.executeWithLock(
+                    job, new LockConfiguration(ClockProvider.now(), name, OtherLibraries.EXPIRY, lockAtLeastFor));
+            ScheduledFuture<?> task = Objects.requireNonNull(scheduler().schedule(locked, new CronTrigger(cron)));
+            removals.add(() -> task.cancel(false));
+        }
+    }
+
+    private LockProvider shedLockProvider() {
+        JdbcTemplate jdbc = context.getBeanProvider(JdbcTemplate.class).getIfAvailable();
+        return jdbc == null
+                ? new RedisLockProvider(context.getBean(RedisConnectionFactory.class))
+                : OtherLibraries.shedLockProvider(jdbc);
+    }
+
+    void removeJobs() {
+        removals.forEach(Runnable::run);
+        removals.clear();
+    }
+
+    private ThreadPoolTaskScheduler scheduler() {
+        return context.getBean(ThreadPoolTaskScheduler.class);
+    }
+}

@@ -1,0 +1,98 @@
+package io.coordination.benchmarks.jobs;
+
+import io.coordination.jdbc.JobTable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import io.coordination.benchmarks.stores.Store;
+import io.coordination.benchmarks.stores.Tap;
+import java.io.DataInputStream;
+import java.util.concurrent.atomic.LongAdder;
+
+/** Counts the requests of all connections in the wire protocol of PostgreSQL or Redis, so that no call of any library is missed. */
+final class CallCounter implements Tap {
+
+    private static final int POSTGRES_MAJOR_VERSION = 3;
+
+    private final Store store;
+    private final LongAdder roundTrips = new LongAdder();
+    private final LongAdder statements = new LongAdder();
+    private final LongAdder ofJobRows = new LongAdder();
+
+    CallCounter(Store store) {
+        this.store = store;
+    }
+
+    Calls total() {
+        return new Calls(roundTrips.sum(), statements.sum(), ofJobRows.sum());
+    }
+
+    @Override
+    public void read(InputStream requests) throws IOException {
+        switch (store) {
+            case POSTGRESQL -> readPostgres(new DataInputStream(requests));
+            case REDIS -> readRedis(requests);
+            case MARIADB -> throw new IllegalArgumentException("The store must be PostgreSQL or Redis.");
+        }
+    }
+
+    private void readPostgres(DataInputStream in) throws IOException {
+        // The startup message, and a request for encryption before it, have no type
+        int version;
+        do {
+            int length = in.readInt();
+            version = in.readInt();
+            byte[] unused = in.readNBytes(length - 2 * Integer.BYTES);
+        } while (version >> Short.SIZE != POSTGRES_MAJOR_VERSION);
+
+        Map<String, String> prepared = new HashMap<>();
+        for (int type = in.read(); type >= 0; type = in.read()) {
+            String body = new String(in.readNBytes(in.readInt() - Integer.BYTES), StandardCharsets.ISO_8859_1);
+            String[] fields = body.split("\0", 3);
+            switch (type) {
+                case 'P' -> prepared.put(fields[0], fields[1]); // Parse
+                case 'B' -> countSql(prepared.getOrDefault(fields[1], "")); // Bind
+                case 'S' -> roundTrips.increment(); // Sync
+                case 'Q' -> { // Query
+                    countSql(fields[0]);
+                    // The driver sends "begin" with the first statement
+                    roundTrips.add(fields[0].startsWith("BEGIN") ? 0 : 1);
+                }
+                default -> {}
+            }
+        }
+    }
+
+    private void countSql(String sql) {
+        statements.increment();
+        ofJobRows.add(sql.contains(JobTable.DEFAULT_NAME) ? 1 : 0);
+    }
+
+    /** A command is an array of texts, each with its length before it. */
+    private void readRedis(InputStream in) throws IOException {
+        for (int arguments = readLength(in); arguments >= 0; arguments = readLength(in)) {
+            boolean isOfJobRows = false;
+            for (int i = 0; i < arguments; i++) {
+                isOfJobRows |= new String(in.readNBytes(readLength(in) + 2), StandardCharsets.ISO_8859_1)
+                        .endsWith(":jobs\r\n");
+            }
+            roundTrips.increment();
+            statements.increment();
+            ofJobRows.add(isOfJobRows ? 1 : 0);
+        }
+    }
+
+    /** Reads a line such as {@code *3} or {@code $12}. Returns -1 at the end of the stream. */
+    private static int readLength(InputStream in) throws IOException {
+        int length = 0;
+        for (int next = in.read(); next != '\n'; next = in.read()) {
+            if (next < 0) {
+                return -1;
+            }
+            length = Character.isDigit(next) ? 10 * length + next - '0' : length;
+        }
+        return length;
+    }
+}

@@ -1,0 +1,97 @@
+package io.coordination.benchmarks.jobs;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import io.coordination.benchmarks.stores.Instances;
+import io.coordination.benchmarks.stores.Servers;
+import io.coordination.benchmarks.stores.Store;
+
+/** Applications on one store that all have the same jobs. For one thread. */
+final class Fleet implements AutoCloseable {
+
+    /** The count of a tick begins so long before it. */
+    private static final Duration LEAD = Duration.ofMillis(200);
+
+    /** @param millis from the tick until the last job has had a run */
+    record Result(int runs, int jobs, long millis, Calls calls) {}
+
+    private final Instances instances = new Instances();
+    private final List<Application> applications = new ArrayList<>();
+    private final Runs runs = new Runs();
+    private final CallCounter counter;
+
+    Fleet(Servers servers, Store store, int size) throws IOException {
+        counter = new CallCounter(store);
+        List<String> properties = new ArrayList<>(servers.properties(store, Servers.DELAY, "jobs", counter));
+        properties.add("spring.application.name=jobs");
+        properties.add("coordination.peers.enabled=false");
+        // Twenty full pools would exceed the connections of the server
+        properties.add("spring.datasource.hikari.minimum-idle=1");
+        for (int i = 0; i < size; i++) {
+            applications.add(instances.start(properties, Application.class).bean(Application.class));
+        }
+    }
+
+    /** Replaces all jobs. The period must divide a minute. */
+    void schedule(Contender contender, int jobs, Duration period) {
+        String cron = "*/" + period.toSeconds() + " * * * * *";
+        Duration hold = period.multipliedBy(JobsSuite.HOLD_PERCENT).dividedBy(100);
+        applications.forEach(Application::removeJobs);
+        for (Application application : applications) {
+            switch (contender) {
+                case STARTER -> application.addOwnJobs(names(jobs), cron, runs);
+                case SHEDLOCK -> application.addShedLockJobs(names(jobs), cron, hold, runs);
+            }
+        }
+    }
+
+    /** Replaces all jobs by jobs of the starter that are not due. */
+    void scheduleYearly(int jobs) {
+        applications.forEach(Application::removeJobs);
+        applications.forEach(application -> application.addOwnJobs(names(jobs), Job.YEARLY, runs));
+    }
+
+    private static List<String> names(int jobs) {
+        return IntStream.range(0, jobs).mapToObj(number -> "job-" + number).toList();
+    }
+
+    void setSchedulerThreads(int threads) {
+        applications.forEach(application -> application.setSchedulerThreads(threads));
+    }
+
+    /** Returns a result for each of the next ticks, with all calls of its period. */
+    List<Result> measure(int ticks, Duration period) throws InterruptedException {
+        long length = period.toMillis();
+        long tick = (System.currentTimeMillis() / length + 1) * length;
+        sleepUntil(tick - LEAD.toMillis());
+        Runs.Tick unused = runs.take();
+        List<Result> results = new ArrayList<>();
+        for (; results.size() < ticks; tick += length) {
+            Calls before = counter.total();
+            sleepUntil(tick + length - LEAD.toMillis());
+            Runs.Tick done = runs.take();
+            results.add(new Result(
+                    done.runs(), done.jobs(), done.lastFirstRun() - tick, counter.total().since(before)));
+        }
+        return results;
+    }
+
+    Calls callsDuring(Duration time) throws InterruptedException {
+        Calls before = counter.total();
+        Thread.sleep(time.toMillis());
+        return counter.total().since(before);
+    }
+
+    private static void sleepUntil(long epochMillis) throws InterruptedException {
+        Thread.sleep(Math.max(0, epochMillis - System.currentTimeMillis()));
+    }
+
+    @Override
+    public void close() {
+        applications.forEach(Application::removeJobs);
+        instances.close();
+    }
+}

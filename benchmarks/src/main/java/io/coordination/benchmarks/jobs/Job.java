@@ -1,0 +1,29 @@
+package io.coordination.benchmarks.jobs;
+
+import io.coordination.annotation.SchedulerLock;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/** A bean with one job, which only counts its runs. Public for the expression of its key. */
+public class Job {
+
+    static final String CRON_PROPERTY = "benchmark.cron";
+    static final String YEARLY = "0 0 0 1 1 *";
+
+    private final String name;
+    private final Runs runs;
+
+    Job(String name, Runs runs) {
+        this.name = name;
+        this.runs = runs;
+    }
+
+    public String getName() {
+        return name;
+    }
+
+    @Scheduled(cron = "${" + CRON_PROPERTY + ":" + YEARLY + "}")
+    @SchedulerLock(name = "job", key = "target.name")
+    public void run() {
+        runs.add(name);
+    }
+}

@@ -1,0 +1,153 @@
+package io.coordination.benchmarks.jobs;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import io.coordination.benchmarks.jobs.Fleet.Result;
+import io.coordination.benchmarks.loopback.Quiet;
+import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.Machine;
+import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.Spread;
+import io.coordination.benchmarks.stores.Servers;
+import io.coordination.benchmarks.stores.Store;
+import java.util.function.ToDoubleFunction;
+import net.javacrumbs.shedlock.provider.redis.spring.RedisLockProvider;
+
+/**
+ * Counts the calls that scheduled jobs cost a store, beside ShedLock. The environment variables {@code JOBS} and {@code INSTANCES} set
+ * other sizes.
+ */
+public final class JobsSuite {
+
+    /** ShedLock's {@code lockAtLeastFor}, as a share of the period. */
+    static final int HOLD_PERCENT = 50;
+
+    private static final int USUAL_JOBS = 500;
+    private static final int USUAL_INSTANCES = 20;
+    private static final List<Integer> SCHEDULER_THREADS = List.of(1, 8);
+    private static final Duration PERIOD = Duration.ofSeconds(6);
+    private static final Duration PERIOD_OF_ONE_JOB = Duration.ofSeconds(1);
+    private static final Duration IDLE = Duration.ofSeconds(5);
+    private static final int ROUND_TRIPS_GOAL = 10;
+
+    private final int rounds;
+    private final int jobs;
+    private final int instances;
+    private final Page page = new Page("Scheduled jobs");
+    private final Goals goals = new Goals();
+
+    public JobsSuite(int rounds, Map<String, String> environment) {
+        this.rounds = rounds;
+        this.jobs = Integer.parseInt(environment.getOrDefault("JOBS", Integer.toString(USUAL_JOBS)));
+        this.instances = Integer.parseInt(environment.getOrDefault("INSTANCES", Integer.toString(USUAL_INSTANCES)));
+    }
+
+    /** Whether the sizes are the usual ones. */
+    public static boolean isComplete(Map<String, String> environment) {
+        return !environment.containsKey("JOBS") && !environment.containsKey("INSTANCES");
+    }
+
+    public Page run() throws Exception {
+        Quiet.please();
+        describe();
+        List<List<String>> idle = new ArrayList<>();
+        for (Store store : List.of(Store.POSTGRESQL, Store.REDIS)) {
+            try (Servers servers = new Servers();
+                    Fleet fleet = new Fleet(servers, store, instances)) {
+                measureTicks(fleet, store);
+                idle.add(measureIdle(fleet, store));
+            }
+        }
+        page.table(
+                "Round trips of all instances in " + IDLE.toSeconds() + " s without a tick",
+                List.of("", "with " + jobs + " jobs", "of them for job rows", "without these jobs"),
+                idle);
+        page.paragraph("Each instance also reads all its jobs with one call every 5 minutes.");
+        goals.addTo(page);
+        return page;
+    }
+
+    private void measureTicks(Fleet fleet, Store store) throws InterruptedException {
+        List<List<String>> rows = new ArrayList<>();
+        for (Contender contender : Contender.values()) {
+            fleet.schedule(contender, jobs, PERIOD);
+            List<Result> warmUp = fleet.measure(1, PERIOD);
+            System.out.println(store.label() + ", " + contender.label + ", warm-up: " + warmUp);
+            for (int threads : SCHEDULER_THREADS) {
+                fleet.setSchedulerThreads(threads);
+                String setting = jobs + " jobs, " + threads + (threads == 1 ? " thread" : " threads");
+                List<Result> results = fleet.measure(rounds, PERIOD);
+                rows.add(row(contender.label + ", " + setting, jobs, results));
+                if (contender == Contender.STARTER) {
+                    goals.atMost(
+                            "Round trips for each job and tick: " + store.label() + ", " + setting,
+                            ROUND_TRIPS_GOAL,
+                            spread(results, result -> result.calls().roundTrips() / (double) jobs));
+                }
+            }
+        }
+        fleet.setSchedulerThreads(1);
+        for (Contender contender : Contender.values()) {
+            fleet.schedule(contender, 1, PERIOD_OF_ONE_JOB);
+            List<Result> results = fleet.measure(1 + rounds, PERIOD_OF_ONE_JOB);
+            rows.add(row(contender.label + ", 1 job", 1, results.subList(1, results.size())));
+        }
+        page.table(
+                store.label() + ", " + instances + " instances: each job and tick",
+                List.of("", "runs", "round trips", "statements", "of them for job rows", "ms until all have run"),
+                rows);
+    }
+
+    private static List<String> row(String label, double jobs, List<Result> results) {
+        System.out.println(label + ": " + results);
+        boolean haveAllRun = results.stream().allMatch(result -> result.jobs() == jobs);
+        return List.of(
+                label,
+                spread(results, result -> result.runs() / jobs).inWords(),
+                spread(results, result -> result.calls().roundTrips() / jobs).inWords(),
+                spread(results, result -> result.calls().statements() / jobs).inWords(),
+                spread(results, result -> result.calls().ofJobRows() / jobs).inWords(),
+                haveAllRun ? spread(results, Result::millis).inWords() : "some have not run");
+    }
+
+    private static Spread spread(List<Result> results, ToDoubleFunction<Result> figure) {
+        return Spread.of(results.stream().map(figure::applyAsDouble).toList());
+    }
+
+    private List<String> measureIdle(Fleet fleet, Store store) throws InterruptedException {
+        fleet.scheduleYearly(0);
+        Calls without = idleCalls(fleet);
+        fleet.scheduleYearly(jobs);
+        Calls with = idleCalls(fleet);
+        return List.of(
+                store.label(),
+                Long.toString(with.roundTrips()),
+                Long.toString(with.ofJobRows()),
+                Long.toString(without.roundTrips()));
+    }
+
+    /** Begins after the calls that a change of the jobs causes. */
+    private static Calls idleCalls(Fleet fleet) throws InterruptedException {
+        Calls settling;
+        do {
+            settling = fleet.callsDuring(Duration.ofMillis(500));
+        } while (settling.ofJobRows() > 0);
+        return fleet.callsDuring(IDLE);
+    }
+
+    private void describe() {
+        page.list(List.of(
+                "The servers are those of [stores](stores.md): each answer takes " + Servers.DELAY.toMillis()
+                        + " ms, and PostgreSQL flushes each commit.",
+                instances + " Spring Boot applications run in one JVM, with `coordination.peers.enabled: false`. Each has all jobs, and Spring's scheduler with the stated number of threads. One thread is the default.",
+                "The " + jobs + " jobs are beans with `@Scheduled` and `@SchedulerLock(name = \"job\", key = \"target.name\")`. All have the same cron expression, with a tick every "
+                        + PERIOD.toSeconds() + " s. The single job has one each second. A run only counts itself.",
+                "ShedLock has the same schedules, the time of the database, and a `lockAtLeastFor` of " + HOLD_PERCENT
+                        + " % of the period. Its tasks call the `LockingTaskExecutor` that its annotation uses. Its provider for Redis is "
+                        + Machine.version(RedisLockProvider.class) + ".",
+                "A relay counts all requests of all connections during a period, including those for locks and the checks of the pools. Statements include `begin` and `commit`. On Redis, each command or script is one statement and one round trip.",
+                "A round is one tick. The instances, the relay and the server share the processor, which limits the times."));
+    }
+}
