@@ -261,6 +261,7 @@ class ArchitectureTests {
             io.coordination.peer.PeerState
             io.coordination.peer.PeerWire
             io.coordination.peer.TokenCeiling
+            io.coordination.peerjob.PeerJobStore
             io.coordination.runtime.BriefSpin
             io.coordination.runtime.Callbacks
             io.coordination.runtime.EffectQueue

@@ -85,6 +85,8 @@ class ArchitectureTests {
             io.coordination.spring.actuate.DurableReport
             io.coordination.spring.actuate.DurableView
             io.coordination.spring.actuate.ElectionRow
+            io.coordination.spring.actuate.JobsReport
+            io.coordination.spring.actuate.JobsView
             io.coordination.spring.actuate.JournalReport
             io.coordination.spring.actuate.JournalView
             io.coordination.spring.actuate.LockHistory
@@ -100,6 +102,7 @@ class ArchitectureTests {
             io.coordination.spring.actuate.PeerReport
             io.coordination.spring.actuate.PeerStatus
             io.coordination.spring.actuate.RetireListenerEndpoint
+            io.coordination.spring.actuate.RunJobEndpoint
             io.coordination.spring.actuate.StateRow
             io.coordination.spring.actuate.StatesView
             io.coordination.spring.actuate.StuckOperationsEndpoint
@@ -139,6 +142,7 @@ class ArchitectureTests {
             io.coordination.spring.autoconfigure.PermitLimitsAutoConfiguration
             io.coordination.spring.autoconfigure.RedisLocksAutoConfiguration
             io.coordination.spring.autoconfigure.RetireListenerEndpointAutoConfiguration
+            io.coordination.spring.autoconfigure.RunJobEndpointAutoConfiguration
             io.coordination.spring.autoconfigure.SharedStatesAutoConfiguration
             io.coordination.spring.autoconfigure.StuckOperationsEndpointAutoConfiguration
             io.coordination.spring.event.LeaderChanged

@@ -54,7 +54,7 @@ public final class Benchmarks {
         boolean isComplete = selection.isComplete()
                 && MessagesSuite.isComplete(System.getenv())
                 && RecoverySuite.isComplete(System.getenv())
- && JobsSuite.isComplete(System.getenv());
+                && JobsSuite.isComplete(System.getenv());
         String folder = isComplete ? "benchmarks/results" : "benchmarks/target/results";
         Path results = Path.of(System.getProperty("results", folder));
         for (String name : wanted) {

@@ -49,7 +49,15 @@ record JobState(
 
     JobState withLingeringLock(Instant until) {
         return new JobState(
-                cursors, lastCronTick, running, crashed, lastSuccess, failures, wasSkipped, heldUntil, Now.later(lockLingersUntil, until));
+                cursors,
+                lastCronTick,
+                running,
+                crashed,
+                lastSuccess,
+                failures,
+                wasSkipped,
+                heldUntil,
+                Now.later(lockLingersUntil, until));
     }
 
     /** The tick to repeat; null if there is none. */

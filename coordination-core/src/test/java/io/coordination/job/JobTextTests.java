@@ -63,7 +63,8 @@ class JobTextTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "\n", "job", "cursor c1f 6000\n", "job x 0 0 false 0 0\n", STATE + "crashed 1 SOON 1\n"})
+    @ValueSource(
+            strings = {"", "\n", "job", "cursor c1f 6000\n", "job x 0 0 false 0 0\n", STATE + "crashed 1 SOON 1\n"})
     void aDamagedStateCountsAsNone(String text) {
         assertThat(read(text)).isEqualTo(JobState.EMPTY);
     }

@@ -54,7 +54,8 @@ class TicksTests {
                     .filter(time -> time.isAfter(after) && !time.isAfter(until))
                     .toList();
 
-            assertThat(Ticks.of(new Schedule.Cron("listed", times::higher), after).latest(count, until))
+            assertThat(Ticks.of(new Schedule.Cron("listed", times::higher), after)
+                            .latest(count, until))
                     .isEqualTo(last(count, all));
         }
     }

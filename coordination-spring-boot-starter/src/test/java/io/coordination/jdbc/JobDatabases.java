@@ -5,6 +5,7 @@ import java.util.Map;
 import org.mariadb.jdbc.MariaDbDataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
+
 /** Databases for applications with jobs and a pool of their own. They are apart from those of other tests, on the same servers. */
 public final class JobDatabases {
 

@@ -1,14 +1,14 @@
 package io.coordination.benchmarks.jobs;
 
+import io.coordination.benchmarks.stores.Store;
+import io.coordination.benchmarks.stores.Tap;
 import io.coordination.jdbc.JobTable;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
-import io.coordination.benchmarks.stores.Store;
-import io.coordination.benchmarks.stores.Tap;
-import java.io.DataInputStream;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts the requests of all connections in the wire protocol of PostgreSQL or Redis, so that no call of any library is missed. */

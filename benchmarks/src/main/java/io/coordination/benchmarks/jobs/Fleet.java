@@ -1,13 +1,13 @@
 package io.coordination.benchmarks.jobs;
 
+import io.coordination.benchmarks.stores.Instances;
+import io.coordination.benchmarks.stores.Servers;
+import io.coordination.benchmarks.stores.Store;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import io.coordination.benchmarks.stores.Instances;
-import io.coordination.benchmarks.stores.Servers;
-import io.coordination.benchmarks.stores.Store;
 
 /** Applications on one store that all have the same jobs. For one thread. */
 final class Fleet implements AutoCloseable {
@@ -74,7 +74,10 @@ final class Fleet implements AutoCloseable {
             sleepUntil(tick + length - LEAD.toMillis());
             Runs.Tick done = runs.take();
             results.add(new Result(
-                    done.runs(), done.jobs(), done.lastFirstRun() - tick, counter.total().since(before)));
+                    done.runs(),
+                    done.jobs(),
+                    done.lastFirstRun() - tick,
+                    counter.total().since(before)));
         }
         return results;
     }

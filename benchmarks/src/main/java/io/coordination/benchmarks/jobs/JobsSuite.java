@@ -1,9 +1,5 @@
 package io.coordination.benchmarks.jobs;
 
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import io.coordination.benchmarks.jobs.Fleet.Result;
 import io.coordination.benchmarks.loopback.Quiet;
 import io.coordination.benchmarks.report.Goals;
@@ -12,6 +8,10 @@ import io.coordination.benchmarks.report.Page;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.benchmarks.stores.Servers;
 import io.coordination.benchmarks.stores.Store;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import net.javacrumbs.shedlock.provider.redis.spring.RedisLockProvider;
 
@@ -138,16 +138,21 @@ public final class JobsSuite {
     }
 
     private void describe() {
-        page.list(List.of(
-                "The servers are those of [stores](stores.md): each answer takes " + Servers.DELAY.toMillis()
-                        + " ms, and PostgreSQL flushes each commit.",
-                instances + " Spring Boot applications run in one JVM, with `coordination.peers.enabled: false`. Each has all jobs, and Spring's scheduler with the stated number of threads. One thread is the default.",
-                "The " + jobs + " jobs are beans with `@Scheduled` and `@SchedulerLock(name = \"job\", key = \"target.name\")`. All have the same cron expression, with a tick every "
-                        + PERIOD.toSeconds() + " s. The single job has one each second. A run only counts itself.",
-                "ShedLock has the same schedules, the time of the database, and a `lockAtLeastFor` of " + HOLD_PERCENT
-                        + " % of the period. Its tasks call the `LockingTaskExecutor` that its annotation uses. Its provider for Redis is "
-                        + Machine.version(RedisLockProvider.class) + ".",
-                "A relay counts all requests of all connections during a period, including those for locks and the checks of the pools. Statements include `begin` and `commit`. On Redis, each command or script is one statement and one round trip.",
-                "A round is one tick. The instances, the relay and the server share the processor, which limits the times."));
+        page.list(
+                List.of(
+                        "The servers are those of [stores](stores.md): each answer takes " + Servers.DELAY.toMillis()
+                                + " ms, and PostgreSQL flushes each commit.",
+                        instances
+                                + " Spring Boot applications run in one JVM, with `coordination.peers.enabled: false`. Each has all jobs, and Spring's scheduler with the stated number of threads. One thread is the default.",
+                        "The " + jobs
+                                + " jobs are beans with `@Scheduled` and `@SchedulerLock(name = \"job\", key = \"target.name\")`. All have the same cron expression, with a tick every "
+                                + PERIOD.toSeconds()
+                                + " s. The single job has one each second. A run only counts itself.",
+                        "ShedLock has the same schedules, the time of the database, and a `lockAtLeastFor` of "
+                                + HOLD_PERCENT
+                                + " % of the period. Its tasks call the `LockingTaskExecutor` that its annotation uses. Its provider for Redis is "
+                                + Machine.version(RedisLockProvider.class) + ".",
+                        "A relay counts all requests of all connections during a period, including those for locks and the checks of the pools. Statements include `begin` and `commit`. On Redis, each command or script is one statement and one round trip.",
+                        "A round is one tick. The instances, the relay and the server share the processor, which limits the times."));
     }
 }

@@ -2,6 +2,7 @@ package io.coordination.benchmarks.jobs;
 
 import java.util.HashSet;
 import java.util.Set;
+
 /** The runs of all instances since the last tick. Safe for any thread. */
 final class Runs {
 

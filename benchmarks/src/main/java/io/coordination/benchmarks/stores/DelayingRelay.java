@@ -1,10 +1,9 @@
 package io.coordination.benchmarks.stores;
 
-import org.jspecify.annotations.Nullable;
-import java.io.BufferedOutputStream;
 import java.io.BufferedInputStream;
-import java.io.FilterInputStream;
+import java.io.BufferedOutputStream;
 import java.io.Closeable;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,6 +16,7 @@ import java.util.Arrays;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A TCP relay on loopback that forwards requests at once, and answers after a delay. The delay of each piece of an answer
@@ -75,14 +75,16 @@ final class DelayingRelay implements Closeable {
             return;
         }
         // The buffer reads only through this method
-        tap.read(new BufferedInputStream(new FilterInputStream(client) {
-            @Override
-            public int read(byte[] bytes, int offset, int length) throws IOException {
-                int count = client.read(bytes, offset, length);
-                server.write(bytes, offset, Math.max(0, count));
-                return count;
-            }
-        }, BUFFER_BYTES));
+        tap.read(new BufferedInputStream(
+                new FilterInputStream(client) {
+                    @Override
+                    public int read(byte[] bytes, int offset, int length) throws IOException {
+                        int count = client.read(bytes, offset, length);
+                        server.write(bytes, offset, Math.max(0, count));
+                        return count;
+                    }
+                },
+                BUFFER_BYTES));
     }
 
     private void receive(Socket server, BlockingQueue<Piece> answers) throws IOException {

@@ -2,6 +2,7 @@ package io.coordination.benchmarks.stores;
 
 import java.io.IOException;
 import java.io.InputStream;
+
 /** Reads the requests that a relay passes on to a server. */
 @FunctionalInterface
 public interface Tap {

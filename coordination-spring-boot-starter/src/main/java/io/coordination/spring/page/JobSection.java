@@ -86,7 +86,9 @@ final class JobSection {
                 && groups.stream()
                         .map(JobGroup::report)
                         .allMatch(report -> report != null && report.jobs().size() >= report.total());
-        return groups.isEmpty() ? null : new Rows(rows.stream().limit(Question.MAX_JOBS).toList(), isComplete);
+        return groups.isEmpty()
+                ? null
+                : new Rows(rows.stream().limit(Question.MAX_JOBS).toList(), isComplete);
     }
 
     Stream<Problem> problems() {

@@ -93,10 +93,7 @@ record SnapshotReader(
                         .map(operations -> operations.status().recovered())
                         .findFirst()
                         .orElse(null),
-                each(ScheduledJobs.class)
-                        .findFirst()
-                        .map(this::jobGroup)
-                        .orElse(null));
+                each(ScheduledJobs.class).findFirst().map(this::jobGroup).orElse(null));
     }
 
     /** An instance that shares no history is a group of its own. */

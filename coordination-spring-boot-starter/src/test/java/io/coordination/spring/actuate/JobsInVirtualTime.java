@@ -1,12 +1,12 @@
 package io.coordination.spring.actuate;
 
-import io.coordination.job.JobStore.Change;
-import io.coordination.job.JobStore.Rows;
 import io.coordination.job.Ending;
 import io.coordination.job.Hold;
 import io.coordination.job.JobRegistry;
 import io.coordination.job.JobSettings;
 import io.coordination.job.JobStore;
+import io.coordination.job.JobStore.Change;
+import io.coordination.job.JobStore.Rows;
 import io.coordination.job.LocalJobStore;
 import io.coordination.job.Schedule;
 import io.coordination.test.VirtualTime;

@@ -133,6 +133,7 @@ class ConfigurationMetadataTests {
                         "management.endpoint.deadletters.access",
                         "management.endpoint.deadletters.cache.time-to-live",
                         "management.endpoint.retirelistener.access",
+                        "management.endpoint.runjob.access",
                         "management.endpoint.stuckoperations.access",
                         "management.endpoint.stuckoperations.cache.time-to-live",
                         "management.endpoint.lockrelease.access",

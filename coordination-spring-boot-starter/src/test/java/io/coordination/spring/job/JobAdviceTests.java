@@ -1,5 +1,8 @@
 package io.coordination.spring.job;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
 import io.coordination.annotation.AtomicOperation;
 import io.coordination.annotation.SchedulerLock;
 import io.coordination.job.JobRun;
@@ -36,8 +39,7 @@ import org.springframework.transaction.annotation.Transactional;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
+
 /** Jobs with other advice, and jobs that end after their method has returned. A job with a period of a day runs once, at the start. */
 @Tag("aop")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -51,7 +53,7 @@ class JobAdviceTests {
             "H2",
             List.of(JobInstances.Complete.class, Advice.class, Jobs.class, Publishers.class),
             "spring.task.execution.mode=force",
-"coordination.operations.concurrency=8");
+            "coordination.operations.concurrency=8");
 
     @Retention(RetentionPolicy.RUNTIME)
     @Scheduled(fixedRateString = "1d")
@@ -72,7 +74,8 @@ class JobAdviceTests {
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
         static Advisor switches() {
             Map<Method, Integer> calls = new ConcurrentHashMap<>();
-            return outer("switched*", call -> calls.merge(call.getMethod(), 1, Integer::sum) > 2 ? call.proceed() : null);
+            return outer(
+                    "switched*", call -> calls.merge(call.getMethod(), 1, Integer::sum) > 2 ? call.proceed() : null);
         }
 
         /** As the timers and circuit breakers of other libraries do. */
@@ -250,7 +253,9 @@ class JobAdviceTests {
         List<Runs.Run> attempts = runs.await(job, 2);
         List<JobRun> history = instance.awaitHistory(job, 1);
         assertThat(history).extracting(JobRun::outcome).containsExactly(JobRun.Outcome.SUCCEEDED);
-        assertThat(attempts).extracting(Runs.Run::tick).containsOnly(history.get(0).tick());
+        assertThat(attempts)
+                .extracting(Runs.Run::tick)
+                .containsOnly(history.get(0).tick());
     }
 
     @Test
@@ -259,14 +264,16 @@ class JobAdviceTests {
         jdbc.execute("create table booked_by_job (run int)");
         assertThat(instance.runNow("transactional").outcome()).isEqualTo(JobRun.Outcome.FAILED);
         assertThat(instance.runNow("transactional").outcome()).isEqualTo(JobRun.Outcome.SUCCEEDED);
-        assertThat(jdbc.queryForList("select run from booked_by_job", Integer.class)).containsExactly(2);
+        assertThat(jdbc.queryForList("select run from booked_by_job", Integer.class))
+                .containsExactly(2);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"switched", "switchedAsync"})
     void aJobGoesOnAfterOuterAdviceHasSkippedIt(String job) {
         List<JobRun> history = instance.awaitHistory(job, 2);
-        assertThat(runs.ticks(job)).containsAll(history.stream().map(run -> run.tick().time()).toList());
+        assertThat(runs.ticks(job))
+                .containsAll(history.stream().map(run -> run.tick().time()).toList());
     }
 
     @ParameterizedTest
@@ -279,7 +286,8 @@ class JobAdviceTests {
     @Test
     void aSubscriptionOfTheApplicationIsNoTick() {
         JobRun run = instance.runNow("subscribed");
-        assertThat(instance.bean(Publishers.class).subscribed().block(Duration.ofMinutes(1))).isEqualTo(2);
+        assertThat(instance.bean(Publishers.class).subscribed().block(Duration.ofMinutes(1)))
+                .isEqualTo(2);
         assertThat(runs.of("subscribed")).extracting(Runs.Run::tick).containsExactly(run.tick(), null);
         assertThat(instance.history("subscribed")).containsExactly(run);
     }

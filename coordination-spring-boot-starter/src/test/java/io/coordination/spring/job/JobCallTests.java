@@ -1,5 +1,10 @@
 package io.coordination.spring.job;
 
+import static io.coordination.spring.job.JobInstances.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.tuple;
+
 import io.coordination.annotation.SchedulerLock;
 import io.coordination.job.JobRun;
 import io.coordination.job.JobStatus;
@@ -18,10 +23,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.scheduling.annotation.Scheduled;
-import static io.coordination.spring.job.JobInstances.eventually;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.assertj.core.api.Assertions.tuple;
+
 /** Direct calls, runs on request, busy locks, and the record of all that. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class JobCallTests {
@@ -164,7 +166,8 @@ class JobCallTests {
         List<String> tenants = List.of("north", "south", "east");
         tenants.forEach(bean::bill);
         tenants.forEach(bean::bill);
-        assertThat(tenants).allSatisfy(tenant -> assertThat(runs.of("bill " + tenant)).hasSize(1));
+        assertThat(tenants)
+                .allSatisfy(tenant -> assertThat(runs.of("bill " + tenant)).hasSize(1));
     }
 
     @Test
@@ -241,7 +244,8 @@ class JobCallTests {
         List<String> jobs = List.of("long", "longWithCatchUp");
         for (String job : jobs) {
             runs.await(job, 1);
-            eventually(() -> assertThat(instance.status(job).running().duration()).isGreaterThan(Duration.ofMillis(2_100)));
+            eventually(() ->
+                    assertThat(instance.status(job).running().duration()).isGreaterThan(Duration.ofMillis(2_100)));
         }
         jobs.forEach(runs::release);
         runs.await("long", 2);

@@ -1,5 +1,8 @@
 package io.coordination.spring.job;
 
+import static io.coordination.spring.job.JobInstances.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.coordination.annotation.SchedulerLock;
 import io.coordination.annotation.WithLock;
 import io.coordination.job.JobRun;
@@ -29,8 +32,7 @@ import org.springframework.core.annotation.AliasFor;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
-import static io.coordination.spring.job.JobInstances.eventually;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** The ways to declare a job, in one application. A job with a period of a day runs once, at the start. */
 @Tag("aop")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -330,7 +332,9 @@ class JobDeclarationTests {
         eventually(() -> assertThat(runs.ticks("bill").stream().filter(runs.ticks("remind")::contains))
                 .hasSizeGreaterThanOrEqualTo(2));
         for (String job : List.of("billing (Billing.bill)", "billing (Billing.remind)")) {
-            assertThat(instance.awaitHistory(job, 1)).extracting(JobRun::outcome).containsOnly(JobRun.Outcome.SUCCEEDED);
+            assertThat(instance.awaitHistory(job, 1))
+                    .extracting(JobRun::outcome)
+                    .containsOnly(JobRun.Outcome.SUCCEEDED);
         }
     }
 
@@ -368,7 +372,8 @@ class JobDeclarationTests {
                 .singleElement()
                 .satisfies(task -> {
                     assertThat(task.getLastExecution().getStatus()).hasToString("SUCCESS");
-                    assertThat(Duration.between(Instant.now(), task.getNextExecution().getTime()))
+                    assertThat(Duration.between(
+                                    Instant.now(), task.getNextExecution().getTime()))
                             .isBetween(Duration.ofHours(23), Duration.ofHours(25));
                 });
     }

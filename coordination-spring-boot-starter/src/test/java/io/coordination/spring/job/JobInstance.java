@@ -1,5 +1,8 @@
 package io.coordination.spring.job;
 
+import static io.coordination.spring.job.JobInstances.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.coordination.job.JobRun;
 import io.coordination.job.JobStatus;
 import io.coordination.job.ScheduledJobs;
@@ -8,8 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.springframework.context.ConfigurableApplicationContext;
-import static io.coordination.spring.job.JobInstances.eventually;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** One running instance of an application with jobs. */
 record JobInstance(String node, ConfigurableApplicationContext context) {
 

@@ -1,5 +1,8 @@
 package io.coordination.spring.job;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
 import io.coordination.annotation.LeaderOnly;
 import io.coordination.annotation.SchedulerLock;
 import io.coordination.job.JobRun;
@@ -16,8 +19,7 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.Scheduled;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
+
 /** Runs that meet a shutdown, a pause or their maximum hold. */
 class JobLifecycleTests {
 
@@ -121,7 +123,9 @@ class JobLifecycleTests {
     private void assertOnlyRunsOn(JobInstance instance, String job) {
         int before = runs.of(job).size();
         runs.awaitMore(job, 5);
-        assertThat(runs.of(job).stream().skip(before)).extracting(Runs.Run::instance).containsOnly(instance.node());
+        assertThat(runs.of(job).stream().skip(before))
+                .extracting(Runs.Run::instance)
+                .containsOnly(instance.node());
     }
 
     @Test

@@ -1,5 +1,8 @@
 package io.coordination.spring.job;
 
+import static io.coordination.spring.job.JobInstances.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.coordination.annotation.OnStoreFailure;
 import io.coordination.annotation.SchedulerLock;
 import io.coordination.jdbc.JobDatabases;
@@ -22,8 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.annotation.Scheduled;
-import static io.coordination.spring.job.JobInstances.eventually;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** Instances that cannot reach their store, or have no free connection in their pool. */
 @ExtendWith(OutputCaptureExtension.class)
 class JobOutageTests {
@@ -123,8 +125,8 @@ class JobOutageTests {
     @Test
     @SuppressWarnings("try") // the connection is only held
     void jobsGoOnWhileThePoolIsFull() throws SQLException {
-        JobInstance instance = instances.start(
-                "POSTGRESQL", List.of(Frequent.class), "spring.datasource.hikari.maximum-pool-size=1");
+        JobInstance instance =
+                instances.start("POSTGRESQL", List.of(Frequent.class), "spring.datasource.hikari.maximum-pool-size=1");
         try (Connection only = instance.bean(DataSource.class).getConnection()) {
             runs.awaitMore("frequent", 3);
             assertThat(instance.history("frequent")).isNotEmpty();

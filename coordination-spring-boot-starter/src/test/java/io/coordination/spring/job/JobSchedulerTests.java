@@ -1,5 +1,8 @@
 package io.coordination.spring.job;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
 import io.coordination.annotation.SchedulerLock;
 import io.coordination.job.JobStatus;
 import io.coordination.job.JobTick;
@@ -19,8 +22,7 @@ import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import reactor.core.publisher.Mono;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
+
 /** Jobs run on the scheduler that Spring would choose, and take their date from its clock. */
 class JobSchedulerTests {
 

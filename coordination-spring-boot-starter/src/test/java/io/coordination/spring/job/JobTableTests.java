@@ -1,5 +1,7 @@
 package io.coordination.spring.job;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.coordination.annotation.SchedulerLock;
 import io.coordination.annotation.WithLock;
 import io.coordination.jdbc.JdbcJobStore;
@@ -24,11 +26,10 @@ import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
-import static org.assertj.core.api.Assertions.assertThat;
-import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.config.TaskSchedulerRouter;
 
 /** Applications that have no table for their jobs, may not use it, or do not need it. Each test has an empty database. */
@@ -78,11 +79,14 @@ class JobTableTests {
         start(Jobs.class, "sa", "coordination.jdbc.initialize-schema=never");
         JobInstance second = start(Jobs.class, "sa", "coordination.jdbc.initialize-schema=never");
 
-        assertThat(second.awaitHistory("frequent", 3)).extracting(JobRun::instance).containsOnly("b");
+        assertThat(second.awaitHistory("frequent", 3))
+                .extracting(JobRun::instance)
+                .containsOnly("b");
         second.awaitHistory("held", 1);
         assertThat(runs.of("held")).hasSize(1);
         assertThat(second.jobs().warning().orElseThrow()).contains("minimumHold", "coordination_job", JobTable.SCRIPT);
-        assertThat(output.getAll().lines().filter(line -> line.contains(JobTable.SCRIPT))).hasSize(2);
+        assertThat(output.getAll().lines().filter(line -> line.contains(JobTable.SCRIPT)))
+                .hasSize(2);
         assertThat(tables()).doesNotContain("coordination_job");
     }
 
@@ -168,6 +172,7 @@ class JobTableTests {
         assertThat(instance.bean(NoJobs.class).scheduler()).isInstanceOf(TaskSchedulerRouter.class);
         assertThat(tables()).contains("coordination_lock").doesNotContain("coordination_job");
         assertThat(Thread.getAllStackTraces().keySet())
-                .noneMatch(thread -> !before.contains(thread) && thread.getName().startsWith("coordination-jobs"));
+                .noneMatch(
+                        thread -> !before.contains(thread) && thread.getName().startsWith("coordination-jobs"));
     }
 }

@@ -1,5 +1,8 @@
 package io.coordination.spring.job;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.coordination.annotation.SchedulerLock;
 import io.coordination.spring.method.InvalidAnnotationException;
 import java.util.List;
@@ -10,8 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.annotation.Scheduled;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 /** Mistakes in the annotation show at the start. */
 @ExtendWith(OutputCaptureExtension.class)
 class JobValidationTests {

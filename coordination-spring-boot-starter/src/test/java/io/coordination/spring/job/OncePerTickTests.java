@@ -1,5 +1,8 @@
 package io.coordination.spring.job;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
 import io.coordination.annotation.SchedulerLock;
 import io.coordination.job.JobRun;
 import java.time.Duration;
@@ -10,8 +13,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.scheduling.annotation.Scheduled;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
+
 /** Three instances whose schedulers have clocks that differ by ten minutes. No job has a minimum hold. */
 class OncePerTickTests {
 

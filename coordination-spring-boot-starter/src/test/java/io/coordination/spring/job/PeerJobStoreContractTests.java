@@ -45,8 +45,7 @@ class PeerJobStoreContractTests extends JobStoreContract {
                     .maxClockDifference(group.maxClockDifference())
                     .build();
             channels.add(channel);
-            stores.add(new PeerJobStore(
-                    id, group, channel, () -> true, slow, slowScheduler));
+            stores.add(new PeerJobStore(id, group, channel, () -> true, slow, slowScheduler));
         }
         // A voter dials those with a later name, which must listen by then
         List.of(2, 1, 0).forEach(index -> channels.get(index).start());

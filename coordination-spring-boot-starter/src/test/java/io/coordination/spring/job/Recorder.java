@@ -5,6 +5,7 @@ import io.coordination.job.ScheduledJobs;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Value;
+
 /** Records the calls of jobs on one instance. */
 final class Recorder {
 

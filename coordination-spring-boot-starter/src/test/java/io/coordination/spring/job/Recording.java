@@ -1,6 +1,7 @@
 package io.coordination.spring.job;
 
 import org.springframework.beans.factory.annotation.Autowired;
+
 /** A bean whose methods record their calls. */
 class Recording {
 

@@ -1,5 +1,8 @@
 package io.coordination.spring.job;
 
+import static io.coordination.spring.job.JobInstances.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.coordination.job.JobTick;
 import java.time.Instant;
 import java.util.List;
@@ -11,8 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
-import static io.coordination.spring.job.JobInstances.eventually;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** The calls that the methods of an application have recorded, on all of its instances. Safe for any thread. */
 final class Runs {
 

@@ -1,5 +1,7 @@
 package io.coordination.spring.job;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.coordination.job.JobRun;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.spring.adapter.CoordinationLockProvider;
@@ -10,6 +12,8 @@ import net.javacrumbs.shedlock.core.LockAssert;
 import net.javacrumbs.shedlock.core.LockExtender;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
+import net.javacrumbs.shedlock.spring.annotation.LockProviderToUse;
+import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.annotation.Bean;
@@ -17,9 +21,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.Scheduled;
-import static org.assertj.core.api.Assertions.assertThat;
-import net.javacrumbs.shedlock.spring.annotation.LockProviderToUse;
-import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 
 /** Applications that keep ShedLock's annotation, and take its locks through our adapter. */
 class ShedLockJobTests {

@@ -86,7 +86,8 @@ final class HistoryInvariants {
     void check(JobStatus status, List<JobRun> history, boolean isClaimed) {
         world.require(history.equals(lastRuns), "the history does not have the last runs", job.name());
         world.require((status.running() != null) == isClaimed, "the status has a wrong present run", status);
-        world.require(status.failures() == failuresSinceSuccess.size(), "the status has a wrong count of failures", status);
+        world.require(
+                status.failures() == failuresSinceSuccess.size(), "the status has a wrong count of failures", status);
         long reported = status.lastSuccess() == null ? 0 : status.lastSuccess().toEpochMilli();
         world.require(Math.abs(reported - lastSuccess) <= TOLERANCE, "the status has a wrong last success", status);
         if (status.keepsFailing()) {

@@ -30,7 +30,8 @@ final class JobMutations {
                 new Mutation(
                         "no job is overdue",
                         "a job that has stopped is not overdue",
-                        Mutant.of(Timetable.class, "excusedUntil.isBefore(limit)", "excusedUntil.isAfter(Instant.MAX)")),
+                        Mutant.of(
+                                Timetable.class, "excusedUntil.isBefore(limit)", "excusedUntil.isAfter(Instant.MAX)")),
                 new Mutation(
                         "a job is overdue before its tick",
                         "a punctual job is overdue",
@@ -42,7 +43,10 @@ final class JobMutations {
                 new Mutation(
                         "a refused claim counts",
                         NO_CLAIM,
-                        Mutant.of(Firing.class, "job.claimAnswered(change, isClaimed,", "job.claimAnswered(change, true,")),
+                        Mutant.of(
+                                Firing.class,
+                                "job.claimAnswered(change, isClaimed,",
+                                "job.claimAnswered(change, true,")),
                 new Mutation(
                         "an unanswered claim counts",
                         NO_CLAIM,
@@ -58,11 +62,17 @@ final class JobMutations {
                 new Mutation(
                         "a heartbeat replaces the claim of another run",
                         SECOND_CLAIM,
-                        Mutant.of(JobWatch.class, "state.running() == null ? state.crashed() : state.running()", "state.running() == null ? state.crashed() : run.claim")),
+                        Mutant.of(
+                                JobWatch.class,
+                                "state.running() == null ? state.crashed() : state.running()",
+                                "state.running() == null ? state.crashed() : run.claim")),
                 new Mutation(
                         "a read that was sent before a claim is believed",
                         "a run is missing in the history",
-                        Mutant.of(JobWorker.class, ".filter(Look::isCurrent).forEach(look -> look.job.read(", ".forEach(look -> look.job.read(")));
+                        Mutant.of(
+                                JobWorker.class,
+                                ".filter(Look::isCurrent).forEach(look -> look.job.read(",
+                                ".forEach(look -> look.job.read(")));
     }
 
     private static Stream<Mutation> ofCrashes() {
@@ -82,7 +92,8 @@ final class JobMutations {
                 new Mutation(
                         "an outage counts as silence",
                         WRONG_CRASH,
-                        Mutant.of(JobView.class, "isReachable && stored", "stored").and(JobView.class, "lease / 2", "isReachable ? $0 : Long.MAX_VALUE")),
+                        Mutant.of(JobView.class, "isReachable && stored", "stored")
+                                .and(JobView.class, "lease / 2", "isReachable ? $0 : Long.MAX_VALUE")),
                 new Mutation(
                         "a pause of all instances counts as silence",
                         WRONG_CRASH,
@@ -94,27 +105,40 @@ final class JobMutations {
                 new Mutation(
                         "retries have no limit",
                         "a tick runs more often than retriesAfterCrash allows",
-                        Mutant.of(JobWatch.class, "state.retry(settings)", "state.retry(settings.withRetriesAfterCrash(100))")),
+                        Mutant.of(
+                                JobWatch.class,
+                                "state.retry(settings)",
+                                "state.retry(settings.withRetriesAfterCrash(100))")),
                 new Mutation(
                         "the last retry is left out",
                         LOST,
-                        Mutant.of(JobWatch.class, "state.retry(settings)", "state.retry(settings.withRetriesAfterCrash(Math.max(0, settings.retriesAfterCrash() - 1)))")),
+                        Mutant.of(
+                                JobWatch.class,
+                                "state.retry(settings)",
+                                "state.retry(settings.withRetriesAfterCrash(Math.max(0, settings.retriesAfterCrash() - 1)))")),
                 new Mutation(
                         "an exception is retried",
                         "a tick is repeated without a crash|a run is recorded twice",
-                        Mutant.of(OwnRun.class, END, "state.after(claim, result.outcome() == Outcome.FAILED ? claim.run(now.time(), Outcome.CRASHED, null) : result, settings)")),
+                        Mutant.of(
+                                OwnRun.class,
+                                END,
+                                "state.after(claim, result.outcome() == Outcome.FAILED ? claim.run(now.time(), Outcome.CRASHED, null) : result, settings)")),
                 new Mutation(
                         "a run claims the job again after its retry",
                         "a crashed run claims the job again after a later run",
-                        Mutant.of(JobWatch.class, "state.running() == null ? state.crashed() :", "state.running() == null ? run.claim :")),
+                        Mutant.of(
+                                JobWatch.class,
+                                "state.running() == null ? state.crashed() :",
+                                "state.running() == null ? run.claim :")),
                 new Mutation(
                         "a lingering lock ends a retry or a missed tick",
                         LOST,
-                        Mutant.of(OwnRun.class, "JobTick.Cause.CATCH_UP) { return false;", "JobTick.Cause.CATCH_UP) { return true;")),
+                        Mutant.of(
+                                OwnRun.class,
+                                "JobTick.Cause.CATCH_UP) { return false;",
+                                "JobTick.Cause.CATCH_UP) { return true;")),
                 new Mutation(
-                        "a lingering lock ends the next tick",
-                        LOST,
-                        Mutant.of(OwnRun.class, "&& !mayBeLeftOver", "")));
+                        "a lingering lock ends the next tick", LOST, Mutant.of(OwnRun.class, "&& !mayBeLeftOver", "")));
     }
 
     private static Stream<Mutation> ofTicks() {
@@ -162,7 +186,10 @@ final class JobMutations {
                 new Mutation(
                         "an end is written again after a lost answer",
                         "a run is recorded twice",
-                        Mutant.of(OwnRun.class, "replacesCrash ? state.awaitsEndOf(claim) : claim.isSameAs(state.running())", "claim.isSameAs(state.running()) || (replacesCrash && state.running() == null)")),
+                        Mutant.of(
+                                OwnRun.class,
+                                "replacesCrash ? state.awaitsEndOf(claim) : claim.isSameAs(state.running())",
+                                "claim.isSameAs(state.running()) || (replacesCrash && state.running() == null)")),
                 new Mutation(
                         "a failure during a shutdown is no crash",
                         "the history has a wrong outcome",
@@ -170,6 +197,9 @@ final class JobMutations {
                 new Mutation(
                         "an exception counts as a success",
                         "the status has a wrong count of failures",
-                        Mutant.of(OwnRun.class, END, "state.after(claim, result.outcome() == Outcome.FAILED ? claim.run(now.time(), Outcome.SUCCEEDED, null) : result, settings)")));
+                        Mutant.of(
+                                OwnRun.class,
+                                END,
+                                "state.after(claim, result.outcome() == Outcome.FAILED ? claim.run(now.time(), Outcome.SUCCEEDED, null) : result, settings)")));
     }
 }

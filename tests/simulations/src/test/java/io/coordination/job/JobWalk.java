@@ -76,7 +76,8 @@ final class JobWalk {
         lease = scenario.lease();
         faultsEndAt = scenario.start() + scenario.length();
         world = new World(seed, scenario.start(), counts, trace);
-        store = new SimulatedStore(world, lease, (writer, change) -> ticks(change.job()).written(writer, change));
+        store = new SimulatedStore(
+                world, lease, (writer, change) -> ticks(change.job()).written(writer, change));
         for (WalkJob job : scenario.jobs()) {
             ticks.put(job.name(), new TickInvariants(world, job, lease));
             locks.put(job.name(), new LingeringLock(world, store, lease));

@@ -79,7 +79,8 @@ class JobWalkTests {
 
     private static void assertOccurred(Map<String, Integer> counts, int times, Stream<String> events) {
         if (Long.getLong("walk.seed") == null) {
-            assertThat(events).allSatisfy(event -> assertThat(counts.get(event)).as(event).isGreaterThan(times));
+            assertThat(events)
+                    .allSatisfy(event -> assertThat(counts.get(event)).as(event).isGreaterThan(times));
         }
     }
 

@@ -105,7 +105,8 @@ final class SimulatedInstance implements JobStore {
         isClaiming = true;
         JobTick tick = firing.begin(HOLD);
         isClaiming = false;
-        Attempt attempt = tick == null || machine.isDead ? null : walk.ticks(job).answered(machine, tick);
+        Attempt attempt =
+                tick == null || machine.isDead ? null : walk.ticks(job).answered(machine, tick);
         if (attempt == null) {
             end(firing, new Ending.Ran(null));
             return;
@@ -206,7 +207,9 @@ final class SimulatedInstance implements JobStore {
         isClaiming = false;
         changes.forEach(change -> reach(change, isClaim ? Point.BEFORE_THE_CLAIM : Point.BEFORE_THE_END_IS_WRITTEN));
         return walk.store.replace(
-                machine, changes, change -> reach(change, isClaim ? Point.AFTER_THE_CLAIM : Point.AFTER_THE_END_IS_WRITTEN));
+                machine,
+                changes,
+                change -> reach(change, isClaim ? Point.AFTER_THE_CLAIM : Point.AFTER_THE_END_IS_WRITTEN));
     }
 
     private void reach(Change change, Point point) {

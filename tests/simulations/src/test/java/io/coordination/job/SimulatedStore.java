@@ -50,7 +50,9 @@ final class SimulatedStore {
                 caller,
                 () -> {
                     Set<String> written = write(caller, changes);
-                    changes.stream().filter(change -> written.contains(change.job())).forEach(afterwards);
+                    changes.stream()
+                            .filter(change -> written.contains(change.job()))
+                            .forEach(afterwards);
                     return written;
                 },
                 () -> writeLate(caller, changes));

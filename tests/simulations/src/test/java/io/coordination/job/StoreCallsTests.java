@@ -1,5 +1,7 @@
 package io.coordination.job;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.coordination.job.JobStore.Change;
 import io.coordination.job.JobStore.Rows;
 import io.coordination.test.VirtualTime;
@@ -16,7 +18,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Counts the calls of the store for jobs that are due at the same time on 20 instances. */
 class StoreCallsTests {
@@ -24,8 +25,8 @@ class StoreCallsTests {
     private static final int INSTANCES = 20;
     private static final Duration PERIOD = Duration.ofMinutes(1);
     private static final Hold HOLD = new Hold(Duration.ZERO, Duration.ofMinutes(10), false);
-    private static final Schedule EACH_MINUTE =
-            new Schedule.Cron("0 * * * * *", time -> time.truncatedTo(ChronoUnit.MINUTES).plus(PERIOD));
+    private static final Schedule EACH_MINUTE = new Schedule.Cron(
+            "0 * * * * *", time -> time.truncatedTo(ChronoUnit.MINUTES).plus(PERIOD));
 
     private final VirtualTime time = new VirtualTime();
     private final CountingStore store = new CountingStore(new LocalJobStore(time));
@@ -67,7 +68,8 @@ class StoreCallsTests {
 
     /** Returns the names of the jobs. The calls of the start are not counted. */
     private List<String> start(int count, Schedule schedule, int threads) {
-        List<String> jobs = IntStream.range(0, count).mapToObj(number -> "job-" + number).toList();
+        List<String> jobs =
+                IntStream.range(0, count).mapToObj(number -> "job-" + number).toList();
         for (int number = 0; number < INSTANCES; number++) {
             Instance instance = new Instance("node-" + number, threads);
             instances.add(instance);

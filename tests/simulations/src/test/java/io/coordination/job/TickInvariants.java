@@ -113,8 +113,8 @@ final class TickInvariants {
 
     private void recorded(Machine writer, JobRun run) {
         Attempt attempt = attemptsOf(run.tick()).stream()
-                .filter(each -> each.claim.startedAt().equals(run.startedAt())
-                        && each.machine.name.equals(run.instance()))
+                .filter(each ->
+                        each.claim.startedAt().equals(run.startedAt()) && each.machine.name.equals(run.instance()))
                 .findAny()
                 .orElse(null);
         lastRecorded = attempt;
@@ -123,7 +123,8 @@ final class TickInvariants {
         } else if (attempt.machine.equals(writer)) {
             history.reported(attempt, run);
         } else {
-            world.require(world.now() - writtenAt >= lease - TOLERANCE, "a crash is recorded within the lease", attempt);
+            world.require(
+                    world.now() - writtenAt >= lease - TOLERANCE, "a crash is recorded within the lease", attempt);
             world.require(
                     !attempt.isAnswered || attempt.machine.silencedUntil >= writtenAt,
                     "a healthy instance is taken for crashed",
@@ -169,7 +170,8 @@ final class TickInvariants {
 
     private void forgetEndedRuns() {
         for (Attempt attempt : active) {
-            occupiedUntil = Math.max(occupiedUntil, attempt.machine.isDead ? 0 : Math.min(attempt.endedAt, world.now()));
+            occupiedUntil =
+                    Math.max(occupiedUntil, attempt.machine.isDead ? 0 : Math.min(attempt.endedAt, world.now()));
         }
         active.removeIf(attempt -> !attempt.isRunning());
     }
@@ -206,7 +208,10 @@ final class TickInvariants {
             if (attempts.stream().noneMatch(Attempt::isComplete)) {
                 world.count("ticks that have used up their retries");
                 world.require(
-                        attempts.stream().filter(each -> each.wasTakenForCrashed).count() > job.retries(),
+                        attempts.stream()
+                                        .filter(each -> each.wasTakenForCrashed)
+                                        .count()
+                                > job.retries(),
                         "a tick is lost although both choices are on",
                         job.name() + " " + Instant.ofEpochMilli(tick) + " " + attempts);
             }

@@ -19,7 +19,8 @@ record WalkJob(
 
     static WalkJob cron(String name, LongStream times, String... expressions) {
         List<Schedule> schedules = Stream.of(expressions)
-                .<Schedule>map(expression -> cached(CronTimes.of(expression, ZoneId.of("Europe/Berlin"), ZoneOffset.UTC)))
+                .<Schedule>map(
+                        expression -> cached(CronTimes.of(expression, ZoneId.of("Europe/Berlin"), ZoneOffset.UTC)))
                 .toList();
         return new WalkJob(name, schedules, ExpectedTicks.Listed.of(times), 0, 0, 0);
     }
@@ -55,7 +56,12 @@ record WalkJob(
 
     WalkJob with(int retriesAfterCrash, int ticks) {
         return new WalkJob(
-                name + "/" + retriesAfterCrash + "/" + ticks, schedules, expected, initialDelay, retriesAfterCrash, ticks);
+                name + "/" + retriesAfterCrash + "/" + ticks,
+                schedules,
+                expected,
+                initialDelay,
+                retriesAfterCrash,
+                ticks);
     }
 
     /** No outage of a walk is longer than this catchUp. */

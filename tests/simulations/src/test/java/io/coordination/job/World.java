@@ -81,7 +81,10 @@ final class World {
 
     void log(Supplier<String> event) {
         if (trace != null && violation == null) {
-            trace.append(Instant.ofEpochMilli(now())).append(' ').append(event.get()).append('\n');
+            trace.append(Instant.ofEpochMilli(now()))
+                    .append(' ')
+                    .append(event.get())
+                    .append('\n');
         }
     }
 

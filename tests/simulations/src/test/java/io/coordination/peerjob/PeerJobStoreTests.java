@@ -41,10 +41,8 @@ class PeerJobStoreTests {
         assertThat(write("a", -1)).isFalse();
         assertThat(write("b", 1)).isTrue();
 
-        assertThat(cluster.read("c", List.of("job", "other")).rows())
-                .isEqualTo(Map.of("job", new Row(2, "by b")));
-        assertThat(cluster.histories("worker", List.of("job")))
-                .isEqualTo(Map.of("job", "b\nworker\n"));
+        assertThat(cluster.read("c", List.of("job", "other")).rows()).isEqualTo(Map.of("job", new Row(2, "by b")));
+        assertThat(cluster.histories("worker", List.of("job"))).isEqualTo(Map.of("job", "b\nworker\n"));
         assertThat(cluster.store("a").warning()).isNull();
     }
 
@@ -97,8 +95,7 @@ class PeerJobStoreTests {
 
         assertThat(write("b", 1)).isTrue();
         assertThatThrownBy(() -> write("a", 1)).hasMessageContaining("2 of the voters [a, b, c] must answer");
-        assertThatThrownBy(() -> cluster.read("a", names(500)))
-                .hasMessageContaining("Reachable: [a]");
+        assertThatThrownBy(() -> cluster.read("a", names(500))).hasMessageContaining("Reachable: [a]");
 
         cluster.network.plugIn("a");
         cluster.time.advance(Duration.ofSeconds(15));
@@ -187,9 +184,10 @@ class PeerJobStoreTests {
         cluster.start("a", "b", "c", "worker");
         Instant expected = Instant.EPOCH.plusNanos(1_000 * cluster.time.micros());
 
-        assertThat(Stream.of("a", "b", "c", "worker").map(node -> cluster.store(node).now()))
-                .allSatisfy(now -> assertThat(Duration.between(expected, now).abs())
-                        .isLessThan(Duration.ofMillis(2)));
+        assertThat(Stream.of("a", "b", "c", "worker")
+                        .map(node -> cluster.store(node).now()))
+                .allSatisfy(
+                        now -> assertThat(Duration.between(expected, now).abs()).isLessThan(Duration.ofMillis(2)));
     }
 
     @Test
@@ -202,8 +200,8 @@ class PeerJobStoreTests {
         assertThat(cluster.replace("a", List.of(longest))).containsExactly(name);
         assertThatThrownBy(() -> cluster.store("a").read(List.of(name + "!")))
                 .hasMessageContaining("must have at most 4000 characters");
-        assertThatThrownBy(() -> cluster.store("a")
-                        .replace(List.of(new Change("job", 0, new Row(1, row.state() + "!"), ""))))
+        assertThatThrownBy(() ->
+                        cluster.store("a").replace(List.of(new Change("job", 0, new Row(1, row.state() + "!"), ""))))
                 .hasMessageContaining("must have at most 32000 characters");
     }
 
@@ -233,7 +231,8 @@ class PeerJobStoreTests {
             byte[] damaged = Arrays.copyOf(bytes, 1 + random.nextInt(bytes.length + 3));
             damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
             Body body = Body.of(damaged);
-            assertThat(catchThrowable(() -> assertThat(JobWire.write(JobWire.read(body))).containsExactly(body)))
+            assertThat(catchThrowable(
+                            () -> assertThat(JobWire.write(JobWire.read(body))).containsExactly(body)))
                     .matches(failure -> failure == null || failure instanceof MalformedMessageException);
         }
     }

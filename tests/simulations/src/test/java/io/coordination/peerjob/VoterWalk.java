@@ -79,7 +79,9 @@ final class VoterWalk {
         assertThat(last.result).withFailMessage("no answer after the faults").isCompleted();
         List<String> history = List.of(last.result.join().job().history().split(" "));
         assertThat(history).withFailMessage("a change was written twice").doesNotHaveDuplicates();
-        assertThat(history.containsAll(seen)).withFailMessage("a confirmed change is lost").isTrue();
+        assertThat(history.containsAll(seen))
+                .withFailMessage("a confirmed change is lost")
+                .isTrue();
         assertThat(refused.stream().noneMatch(history::contains))
                 .withFailMessage("a refused change was written")
                 .isTrue();
@@ -176,7 +178,9 @@ final class VoterWalk {
         private void confirm(Row row) {
             confirmedVersion = Math.max(confirmedVersion, row.version());
             seen.add(row.state());
-            if (!writerOfVersion.computeIfAbsent(row.version(), key -> row.state()).equals(row.state())) {
+            if (!writerOfVersion
+                    .computeIfAbsent(row.version(), key -> row.state())
+                    .equals(row.state())) {
                 violations.add("two writers of version " + row.version());
             }
         }

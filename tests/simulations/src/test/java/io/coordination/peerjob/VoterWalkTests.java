@@ -37,11 +37,17 @@ class VoterWalkTests {
                 new Mutation(
                         "a ballot is promised twice",
                         LOST,
-                        Mutant.of(Replica.class, "asked.promised() > own.promised()", "asked.promised() >= own.promised()")),
+                        Mutant.of(
+                                Replica.class,
+                                "asked.promised() > own.promised()",
+                                "asked.promised() >= own.promised()")),
                 new Mutation(
                         "a voter breaks its promise",
                         LOST,
-                        Mutant.of(Replica.class, "asked.accepted() >= own.promised()", "asked.accepted() >= own.accepted()")),
+                        Mutant.of(
+                                Replica.class,
+                                "asked.accepted() >= own.promised()",
+                                "asked.accepted() >= own.accepted()")),
                 new Mutation(
                         "a voter answers before it has copied",
                         LOST,
@@ -49,7 +55,10 @@ class VoterWalkTests {
                 new Mutation(
                         "the answer of a replaced voter counts",
                         LOST,
-                        Mutant.of(JobNode.class, "return voter.incarnation() <", "return false && voter.incarnation() <")),
+                        Mutant.of(
+                                JobNode.class,
+                                "return voter.incarnation() <",
+                                "return false && voter.incarnation() <")),
                 new Mutation(
                         "a writer does not find its interrupted change",
                         "a refused change was written",

@@ -1,15 +1,15 @@
 package io.coordination.compatibility.data;
 
 import io.coordination.jdbc.JobTable;
-import java.util.Enumeration;
-import java.util.Collections;
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,7 +100,11 @@ record Build(String name, ClassLoader classes, String application) {
         /** Hides the lists of today's auto-configurations and factories. */
         @Override
         public Enumeration<URL> getResources(String name) throws IOException {
-            String todaysStarter = JobTable.class.getProtectionDomain().getCodeSource().getLocation().getPath();
+            String todaysStarter = JobTable.class
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .getPath();
             return Collections.enumeration(Collections.list(super.getResources(name)).stream()
                     .filter(url -> !url.getPath().contains(todaysStarter))
                     .toList());

@@ -1,5 +1,7 @@
 package io.coordination.compatibility.data;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.coordination.jdbc.JobTable;
 import io.coordination.job.JobRun;
 import io.coordination.job.ScheduledJobs;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.context.ConfigurableApplicationContext;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** An application of release 0.2 and one of today have the same job, as during a rolling update. */
 class ReleasedJobsTests {
 

@@ -1,5 +1,6 @@
 package io.coordination.compatibility.data;
 
+import io.coordination.annotation.SchedulerLock;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
@@ -7,14 +8,13 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
-import io.coordination.annotation.SchedulerLock;
 import org.springframework.core.task.TaskDecorator;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
-import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 
 /** An application of any {@link Build} with one job. It uses only the API of 0.2. */
 @Configuration(proxyBeanMethods = false)
@@ -45,7 +45,7 @@ class ScheduledInstance {
                 .run(
                         "--spring.application.name=" + Build.APPLICATION,
                         "--spring.main.banner-mode=off",
-"--spring.data.redis.repositories.enabled=false",
+                        "--spring.data.redis.repositories.enabled=false",
                         "--coordination.node-id=" + node,
                         "--coordination.store=" + (connections instanceof DataSource ? "jdbc" : "redis"),
                         "--coordination.jdbc.initialize-schema=never",

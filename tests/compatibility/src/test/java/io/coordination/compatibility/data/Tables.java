@@ -1,8 +1,8 @@
 package io.coordination.compatibility.data;
 
-import io.coordination.jdbc.JobTable;
 import io.coordination.jdbc.FenceTable;
 import io.coordination.jdbc.InboxTable;
+import io.coordination.jdbc.JobTable;
 import io.coordination.jdbc.LockTable;
 import io.coordination.jdbc.MailboxTable;
 import io.coordination.jdbc.OutboxTable;
@@ -33,7 +33,7 @@ record Tables(DataSource connections, String doubled) implements Store {
             InboxTable.SCRIPT,
             OutboxTable.SCRIPT,
             MailboxTable.SCRIPT,
- JobTable.SCRIPT);
+            JobTable.SCRIPT);
     private static final Pattern TABLE = Pattern.compile("create table if not exists (\\w+)");
     private static final String END = ";\n";
 

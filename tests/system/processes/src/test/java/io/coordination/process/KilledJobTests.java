@@ -1,22 +1,22 @@
 package io.coordination.process;
 
+import static io.coordination.process.Applications.await;
+import static io.coordination.process.SchedulingInstance.PLAIN;
+import static io.coordination.process.SchedulingInstance.RELIABLE;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.coordination.redis.RealRedis;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.junit.jupiter.api.condition.OS;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static io.coordination.process.Applications.await;
-import static io.coordination.process.SchedulingInstance.PLAIN;
-import static io.coordination.process.SchedulingInstance.RELIABLE;
-
-import java.util.stream.LongStream;
 
 /** Three processes share two jobs that are due each second. One is killed in a run of both, and a second one is paused in a run. */
 @EnabledOnOs(OS.LINUX)
@@ -42,7 +42,8 @@ class KilledJobTests {
     @EnumSource(names = {"POSTGRESQL", "REDIS"})
     @Timeout(300)
     void aKilledRunIsLostByDefaultAndRepeatedOnceOnRequest(Store store) throws Exception {
-        try (Applications cluster = new Applications("killed-job-" + store.name().toLowerCase(Locale.ROOT))) {
+        try (Applications cluster =
+                new Applications("killed-job-" + store.name().toLowerCase(Locale.ROOT))) {
             cluster.jdbc.execute(TABLES);
             // The first process is alone, so that it gets a run of both jobs
             start(cluster, store, "a");
@@ -58,7 +59,9 @@ class KilledJobTests {
 
             Attempt paused = hold(cluster, RELIABLE);
             cluster.signal(paused.node(), "STOP");
-            await("another process repeats the paused run", () -> doneTicks(cluster, RELIABLE).contains(paused.tick()));
+            await(
+                    "another process repeats the paused run",
+                    () -> doneTicks(cluster, RELIABLE).contains(paused.tick()));
             cluster.signal(paused.node(), "CONT");
             cluster.sendLine(paused.node());
             awaitTicks(cluster, 3);
@@ -73,9 +76,12 @@ class KilledJobTests {
 
     private static void start(Applications cluster, Store store, String... nodes) throws IOException {
         Map<String, Object> properties = new HashMap<>(Map.of(
-                "spring.datasource.url", cluster.distantUrl(),
-                "spring.task.scheduling.pool.size", 2,
-                "coordination.jdbc.initialize-schema", "always"));
+                "spring.datasource.url",
+                cluster.distantUrl(),
+                "spring.task.scheduling.pool.size",
+                2,
+                "coordination.jdbc.initialize-schema",
+                "always"));
         if (store == Store.REDIS) {
             properties.put("coordination.store", "redis");
             properties.put("process.redis", RealRedis.connections().getPort());
@@ -99,7 +105,8 @@ class KilledJobTests {
     private static Attempt hold(Applications cluster, String job) {
         cluster.jdbc.update("insert into hold values (?)", job);
         await("a run of " + job + " waits", () -> cluster.number("select count(*) from hold") == 0);
-        return attempts(cluster, "attempt where held and job = ? order by id desc", job).get(0);
+        return attempts(cluster, "attempt where held and job = ? order by id desc", job)
+                .get(0);
     }
 
     private static void assertLostOnlyTheInterruptedTick(Applications cluster, Attempt lost) {
@@ -125,7 +132,8 @@ class KilledJobTests {
                         .boxed()
                         .toList());
         for (Attempt first : interrupted) {
-            List<Attempt> all = attempts(cluster, "attempt where job = ? and tick = ? order by id", RELIABLE, first.tick());
+            List<Attempt> all =
+                    attempts(cluster, "attempt where job = ? and tick = ? order by id", RELIABLE, first.tick());
             assertThat(all).extracting(Attempt::number).containsExactly(1, 2);
             assertThat(attempts(cluster, "done where job = ? and tick = ?", RELIABLE, first.tick()))
                     .containsExactly(all.get(1));

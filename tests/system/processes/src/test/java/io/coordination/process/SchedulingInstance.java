@@ -1,10 +1,17 @@
 package io.coordination.process;
 
+import io.coordination.annotation.SchedulerLock;
 import io.coordination.job.JobTick;
 import io.coordination.job.ScheduledJobs;
+import io.lettuce.core.resource.ClientResources;
+import io.lettuce.core.resource.NettyCustomizer;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -12,20 +19,13 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
+import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
-import io.lettuce.core.resource.ClientResources;
-import io.lettuce.core.resource.NettyCustomizer;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelOutboundHandlerAdapter;
-import java.util.concurrent.locks.LockSupport;
-import io.coordination.annotation.SchedulerLock;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.annotation.Transactional;
-import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
 
 /**
  * A process with two jobs that are due each second. Each run is reported in the table {@code attempt} at once, and in {@code work} by its
@@ -135,7 +135,9 @@ class SchedulingInstance {
             return new LettuceConnectionFactory(
                     new RedisStandaloneConfiguration("localhost", port),
                     LettuceClientConfiguration.builder()
-                            .clientResources(ClientResources.builder().nettyCustomizer(delay).build())
+                            .clientResources(ClientResources.builder()
+                                    .nettyCustomizer(delay)
+                                    .build())
                             .build());
         }
     }
