@@ -18,9 +18,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
+import org.slf4j.event.Level;
 
 /** Keeps the schedules of this instance, and calls each job when one of its ticks is due. Safe for any thread. */
-public final class JobRegistry implements ScheduledJobs {
+public final class JobRegistry implements ScheduledJobs, AutoCloseable {
 
     /** One schedule of a job. */
     @FunctionalInterface
@@ -86,8 +87,11 @@ public final class JobRegistry implements ScheduledJobs {
         try {
             dispatcher.accept(firing);
         } catch (RuntimeException rejected) {
-            log.warn(
-                    "The scheduler has rejected the job {}, which is offered again: {}", job.name, rejected.toString());
+            log.atLevel(worker.isStopped() ? Level.DEBUG : Level.WARN)
+                    .log(
+                            "The scheduler has rejected the job {}, which is offered again: {}",
+                            job.name,
+                            rejected.toString());
             Object unused = firing.end(Ending.NotRun.DECLINED);
         }
     }
@@ -109,6 +113,12 @@ public final class JobRegistry implements ScheduledJobs {
     /** Calls no further job until {@link #resume}. Runs that have begun go on, and count as crashed if they fail. */
     public void stop() {
         worker.change(now -> worker.setStopped(true));
+    }
+
+    /** As {@link #stop}, for good. A run whose outcome the store does not take then counts as crashed. */
+    @Override
+    public void close() {
+        worker.change(now -> worker.close());
     }
 
     /** Calls jobs again. */

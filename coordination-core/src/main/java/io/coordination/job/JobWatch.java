@@ -232,13 +232,13 @@ final class JobWatch {
         if (phase == Phase.RUNNING || settings.firesWithoutStore()) {
             return;
         }
-        Due before = timetable.due(view.state(), now);
+        Instant skipped = timetable.firstLostTick(view.state(), now);
         timetable.missUntil(now.time().minus(GRACE));
-        if (before != null && view.state().running() == null && timetable.due(view.state(), now) == null) {
+        if (!skipped.isAfter(now.time().minus(GRACE))) {
             log.warn(
                     "The job {} was skipped at {}: the store does not answer. Set catchUp to make up such ticks.",
                     name,
-                    before.tick().time());
+                    skipped);
         }
     }
 

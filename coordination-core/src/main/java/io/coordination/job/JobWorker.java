@@ -57,6 +57,7 @@ final class JobWorker {
     private final Map<JobWatch, CompletableFuture<@Nullable Void>> unwrittenEnds = new LinkedHashMap<>();
     private final AtomicReference<@Nullable JobStore> store = new AtomicReference<>();
     private long refreshAt;
+    private boolean isClosed;
     private volatile boolean isStopped;
 
     JobWorker(Executor executor, TimeSource time, Scheduler scheduler) {
@@ -95,6 +96,12 @@ final class JobWorker {
     /** While it is stopped, only runs that have begun use the store. The caller holds the monitor. */
     void setStopped(boolean value) {
         isStopped = value;
+    }
+
+    /** Stops for good. The end of a run gets one more attempt, so that no thread outlives the application. The caller holds the monitor. */
+    void close() {
+        isStopped = true;
+        isClosed = true;
     }
 
     boolean isStopped() {
@@ -148,7 +155,11 @@ final class JobWorker {
     }
 
     private Stream<JobWatch> active() {
-        return jobs.values().stream().filter(job -> !isStopped || job.hasOwnRun());
+        return jobs.values().stream().filter(job -> !isStopped || (job.hasOwnRun() && !givesUpEndOf(job)));
+    }
+
+    private boolean givesUpEndOf(JobWatch job) {
+        return isClosed && job.hasUnwrittenEnd() && job.isStoreAway();
     }
 
     /** Returns whether the store has answered. */

@@ -94,6 +94,17 @@ final class Timetable {
         missedUntil = Now.later(missedUntil, time);
     }
 
+    /** The first tick that this instance gives up if it misses further ones; {@link Instant#MAX} if there is none. */
+    Instant firstLostTick(JobState state, Now now) {
+        Instant after = state.running() == null
+                ? missedUntil
+                : Now.later(missedUntil, state.running().tick().time());
+        return entries.stream()
+                .filter(entry -> catchUp == 0 && entry.schedule instanceof Cron)
+                .map(entry -> ticks(entry, state, now).firstAfter(Now.later(after, now.timeAt(entry.startsAt))))
+                .reduce(Instant.MAX, Now::earlier);
+    }
+
     /** Before the first answer of the store, ticks were missed by a wall clock that may be ahead. */
     void missNoneAfter(Instant time) {
         missedUntil = Now.earlier(missedUntil, time);

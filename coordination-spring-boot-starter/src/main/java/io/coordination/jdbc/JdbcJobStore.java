@@ -99,6 +99,12 @@ public final class JdbcJobStore implements JobStore {
         return batches.send(changes);
     }
 
+    /** Changes nothing, but throws as a write does if the user lacks the right to it. */
+    public void checkWrites() {
+        int unused = run(jdbc -> jdbc.update("update " + table.name() + " set version = version where id = ''")
+                + jdbc.update("insert into " + table.name() + " select * from " + table.name() + " where id = ''"));
+    }
+
     /** All instances write their rows in one order, so their transactions do not deadlock. */
     private Function<List<Change>, Set<String>> write(List<List<Change>> requests) {
         List<Change> all = requests.stream()

@@ -41,10 +41,12 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -107,8 +109,29 @@ public final class JobsAutoConfiguration {
         };
         return new CoordinationLifecycle(Phases.JOBS, context)
                 .onEveryStart(jobs::resume)
-                .onPause(stop)
-                .onClose(stop);
+                .onPause(stop);
+    }
+
+    /** Spring's schedulers reject tasks from this event on, which comes before all phases. */
+    @Bean
+    ApplicationListener<ContextClosedEvent> coordinationJobsStopper(JobRegistry jobs, ApplicationContext context) {
+        return new StopAtClose(jobs, context);
+    }
+
+    private record StopAtClose(JobRegistry jobs, ApplicationContext context)
+            implements ApplicationListener<ContextClosedEvent>, Ordered {
+
+        @Override
+        public void onApplicationEvent(ContextClosedEvent event) {
+            if (event.getApplicationContext().equals(context)) {
+                jobs.stop();
+            }
+        }
+
+        @Override
+        public int getOrder() {
+            return HIGHEST_PRECEDENCE;
+        }
     }
 
     @Bean

@@ -7,7 +7,7 @@ package io.coordination.spring.autoconfigure;
  */
 final class Phases {
 
-    /** Before the schedulers of the application stop, so that no tick is claimed for them. It does not wait. */
+    /** Before the schedulers of the application pause, so that no tick is claimed for them. It does not wait. */
     static final int JOBS = Integer.MAX_VALUE;
 
     /** Operations that are still to end may need everything below. */

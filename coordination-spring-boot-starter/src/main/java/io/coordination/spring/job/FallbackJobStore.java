@@ -48,6 +48,7 @@ public final class FallbackJobStore implements JobStore {
         try {
             Rows rows = database.read(jobs);
             if (warning != null) {
+                database.checkWrites();
                 warning = null;
                 log.info("The table of scheduled jobs is there now. Each tick runs on one instance.");
             }
@@ -72,7 +73,13 @@ public final class FallbackJobStore implements JobStore {
 
     @Override
     public Set<String> replace(List<Change> changes) {
-        return (warning == null ? database : memory).replace(changes);
+        try {
+            return (warning == null ? database : memory).replace(changes);
+        } catch (UnusableTableException readOnly) {
+            checkAt = time.nanos() + CHECK_EVERY;
+            fallBack(readOnly);
+            return Set.of();
+        }
     }
 
     @Override
