@@ -152,12 +152,16 @@ class JobTextTests {
     }
 
     private JobRun run() {
-        Outcome outcome = Outcome.values()[random.nextInt(Outcome.values().length)];
+        Outcome outcome = oneOf(Outcome.values());
         return new JobRun(tick(), "node-b", time(), duration(), outcome, random.nextBoolean() ? "a.B$C" : null);
     }
 
+    private <T> T oneOf(T[] values) {
+        return values[random.nextInt(values.length)];
+    }
+
     private JobTick tick() {
-        return new JobTick(time(), Cause.values()[random.nextInt(Cause.values().length)], random.nextInt(1, 102));
+        return new JobTick(time(), oneOf(Cause.values()), random.nextInt(1, 102));
     }
 
     private Duration duration() {

@@ -85,7 +85,10 @@ class OncePerTickTests {
 
         assertThat(runs.of("daily")).as("one run for each schedule").hasSize(2);
         for (String job : List.of("cron", "twoCrons")) {
-            assertThat(runs.ticks(job)).isSorted().doesNotHaveDuplicates().allMatch(tick -> tick.getNano() == 0);
+            assertThat(runs.ticks(job))
+                    .isSorted()
+                    .doesNotHaveDuplicates()
+                    .allMatch(tick -> tick.toEpochMilli() % 1_000 == 0);
         }
         List<Instant> ticks = runs.ticks("rate");
         for (int i = 1; i < ticks.size(); i++) {

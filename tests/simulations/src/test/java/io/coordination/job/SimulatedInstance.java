@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedInstance implements JobStore {
 
     private static final Hold HOLD = new Hold(Duration.ZERO, Duration.ofMinutes(10), false);
-    private static final Exception FAILURE = new ArithmeticException();
 
     final Machine machine;
     final JobRegistry registry;
@@ -145,10 +144,10 @@ final class SimulatedInstance implements JobStore {
         if (hasLostItsLease && world.oneIn(3)) {
             // The guard has refused its commit
             ended(attempt, Outcome.CRASHED);
-            end(firing, new Ending.Aborted(FAILURE));
+            end(firing, new Ending.Aborted(new ArithmeticException()));
         } else if (world.oneIn(isStopping ? 2 : 6)) {
             ended(attempt, isStopping ? Outcome.CRASHED : Outcome.FAILED);
-            end(firing, new Ending.Ran(FAILURE));
+            end(firing, new Ending.Ran(new ArithmeticException()));
         } else {
             ended(attempt, Outcome.SUCCEEDED);
             end(firing, new Ending.Ran(null));

@@ -173,7 +173,7 @@ class PeerJobStoreTests {
         cluster.time.advance(Duration.ofMinutes(1));
         assertThat(bodies).isEmpty();
 
-        catchThrowable(() -> version("worker"));
+        Throwable unused = catchThrowable(() -> version("worker"));
         assertThat(bodies).isNotEmpty();
     }
 
