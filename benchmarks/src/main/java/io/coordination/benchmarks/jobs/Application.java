@@ -1,6 +1,7 @@
 package io.coordination.benchmarks.jobs;
 
 import io.coordination.benchmarks.stores.OtherLibraries;
+import io.coordination.job.ScheduledJobs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,8 +54,10 @@ class Application {
         AutowireCapableBeanFactory beans = context.getAutowireCapableBeanFactory();
         properties.put(Job.CRON_PROPERTY, cron);
         for (String name : names) {
-            Object bean = beans.initializeBean(new Job(name, runs), name);
-            removals.add(() -> beans.destroyBean(bean));
+            Job job = new Job(name, runs);
+            Object unused = beans.initializeBean(job, name);
+            // Spring finds the tasks of a bean by the target of its proxy
+            removals.add(() -> beans.destroyBean(job));
         }
     }
 
@@ -80,6 +83,11 @@ class Application {
     void removeJobs() {
         removals.forEach(Runnable::run);
         removals.clear();
+        List<String> left = context.getBean(ScheduledJobs.class).names();
+        if (left.size() > 1) {
+            throw new IllegalStateException(
+                    "Only the yearly job must be left, but there are " + left.size() + " jobs.");
+        }
     }
 
     private ThreadPoolTaskScheduler scheduler() {
