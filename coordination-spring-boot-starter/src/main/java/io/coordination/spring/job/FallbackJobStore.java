@@ -54,15 +54,16 @@ public final class FallbackJobStore implements JobStore {
             }
             return rows;
         } catch (UnusableTableException missing) {
-            if (isBeingCreated.getAsBoolean()) {
-                throw missing;
-            }
             fallBack(missing);
             return memory.read(jobs);
         }
     }
 
-    private void fallBack(UnusableTableException missing) {
+    private synchronized void fallBack(UnusableTableException missing) {
+        if (isBeingCreated.getAsBoolean()) {
+            throw missing;
+        }
+        checkAt = time.nanos() + CHECK_EVERY;
         boolean isNew = warning == null;
         String text = LocalJobStore.CONSEQUENCES + " " + missing.getMessage();
         warning = text;
@@ -76,7 +77,6 @@ public final class FallbackJobStore implements JobStore {
         try {
             return (warning == null ? database : memory).replace(changes);
         } catch (UnusableTableException readOnly) {
-            checkAt = time.nanos() + CHECK_EVERY;
             fallBack(readOnly);
             return Set.of();
         }
@@ -84,7 +84,12 @@ public final class FallbackJobStore implements JobStore {
 
     @Override
     public Map<String, String> histories(List<String> jobs) {
-        return (warning == null ? database : memory).histories(jobs);
+        try {
+            return (warning == null ? database : memory).histories(jobs);
+        } catch (UnusableTableException missing) {
+            fallBack(missing);
+            return memory.histories(jobs);
+        }
     }
 
     @Override

@@ -103,13 +103,25 @@ class JobTableTests {
         assertThat(instance.jobs().warning().orElseThrow()).contains("coordination_job", "Grant");
     }
 
-    @Test
-    void aMissingTableIsLookedForEachMinute() {
-        VirtualTime time = new VirtualTime();
-        JobStore store = new FallbackJobStore(
+    private JobStore store(VirtualTime time) {
+        return new FallbackJobStore(
                 new JdbcJobStore(database, new JobTable(JobTable.DEFAULT_NAME, ""), Duration.ofMinutes(1)),
                 () -> false,
                 time);
+    }
+
+    @Test
+    void aReadOfHistoriesCanBeTheFirstToMissTheTable() {
+        JobStore store = store(new VirtualTime());
+
+        assertThat(store.histories(List.of("invoices"))).isEmpty();
+        assertThat(store.warning()).contains(JobTable.SCRIPT);
+    }
+
+    @Test
+    void aMissingTableIsLookedForEachMinute() {
+        VirtualTime time = new VirtualTime();
+        JobStore store = store(time);
         List<String> job = List.of("invoices");
         store.read(job);
         store.replace(List.of(new JobStore.Change("invoices", 0, new JobStore.Row(1, "in memory"), "")));
