@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,7 +29,7 @@ public final class FallbackJobStore implements JobStore {
     private final BooleanSupplier isBeingCreated;
     private final TimeSource time;
     private final JobStore memory;
-    private volatile @Nullable String warning;
+    private final AtomicReference<@Nullable String> warning = new AtomicReference<>();
     private volatile long checkAt;
 
     /** While {@code isBeingCreated} is true, a missing table counts as an outage. */
@@ -41,15 +42,15 @@ public final class FallbackJobStore implements JobStore {
 
     @Override
     public Rows read(List<String> jobs) {
-        if (warning != null && time.nanos() < checkAt) {
+        if (warning.get() != null && time.nanos() < checkAt) {
             return memory.read(jobs);
         }
         checkAt = time.nanos() + CHECK_EVERY;
         try {
             Rows rows = database.read(jobs);
-            if (warning != null) {
+            if (warning.get() != null) {
                 database.checkWrites();
-                warning = null;
+                warning.set(null);
                 log.info("The table of scheduled jobs is there now. Each tick runs on one instance.");
             }
             return rows;
@@ -59,15 +60,13 @@ public final class FallbackJobStore implements JobStore {
         }
     }
 
-    private synchronized void fallBack(UnusableTableException missing) {
+    private void fallBack(UnusableTableException missing) {
         if (isBeingCreated.getAsBoolean()) {
             throw missing;
         }
         checkAt = time.nanos() + CHECK_EVERY;
-        boolean isNew = warning == null;
         String text = LocalJobStore.CONSEQUENCES + " " + missing.getMessage();
-        warning = text;
-        if (isNew) {
+        if (warning.getAndSet(text) == null) {
             log.warn(text);
         }
     }
@@ -75,7 +74,7 @@ public final class FallbackJobStore implements JobStore {
     @Override
     public Set<String> replace(List<Change> changes) {
         try {
-            return (warning == null ? database : memory).replace(changes);
+            return (warning.get() == null ? database : memory).replace(changes);
         } catch (UnusableTableException readOnly) {
             fallBack(readOnly);
             return Set.of();
@@ -85,7 +84,7 @@ public final class FallbackJobStore implements JobStore {
     @Override
     public Map<String, String> histories(List<String> jobs) {
         try {
-            return (warning == null ? database : memory).histories(jobs);
+            return (warning.get() == null ? database : memory).histories(jobs);
         } catch (UnusableTableException missing) {
             fallBack(missing);
             return memory.histories(jobs);
@@ -94,6 +93,6 @@ public final class FallbackJobStore implements JobStore {
 
     @Override
     public @Nullable String warning() {
-        return warning;
+        return warning.get();
     }
 }
