@@ -34,7 +34,14 @@ public interface JobStore {
      *
      * @param history goes before the stored history in the same atomic step; may be empty
      */
-    record Change(String job, long expected, Row next, String history) {}
+    record Change(String job, long expected, Row next, String history) {
+
+        /** {@return the history after this change, cut to its maximum length} */
+        public String prependTo(String stored) {
+            String all = history + stored;
+            return all.substring(0, Math.min(all.length(), HISTORY_LENGTH));
+        }
+    }
 
     /** Reads the rows of one or more jobs. */
     Rows read(List<String> jobs);

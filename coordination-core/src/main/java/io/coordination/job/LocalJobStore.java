@@ -53,8 +53,7 @@ public final class LocalJobStore implements JobStore {
             for (Change change : changes) {
                 Row stored = rows.get(change.job());
                 if ((stored == null ? 0 : stored.version()) == change.expected()) {
-                    String history = change.history() + histories.getOrDefault(change.job(), "");
-                    histories.put(change.job(), history.substring(0, Math.min(history.length(), HISTORY_LENGTH)));
+                    histories.put(change.job(), change.prependTo(histories.getOrDefault(change.job(), "")));
                     rows.put(change.job(), change.next());
                     written.add(change.job());
                 }

@@ -3,7 +3,7 @@ package io.coordination.peerjob;
 import java.util.List;
 
 /**
- * A request to a voter, or its answer. Only a page has another number of jobs than one.
+ * A request to a voter, or its answer. Each has exactly one job, except for a page.
  *
  * @param asker the incarnation of the process that has sent the request
  * @param round tells the requests of that process apart

@@ -57,14 +57,14 @@ final class JobNode {
     JobNode(
             ProcessId self,
             Voters voters,
-            Duration patience,
+            Duration recoveryTimeout,
             BooleanSupplier canLock,
             BiConsumer<String, JobMessage> outbox) {
         this.self = self;
         this.voters = voters;
         this.canLock = canLock;
         this.outbox = outbox;
-        this.recovery = new Recovery(self, voters.all(), patience, replica, outbox);
+        this.recovery = new Recovery(self, voters.all(), recoveryTimeout, replica, outbox);
         heardOf(self.nodeId(), self.incarnation());
     }
 

@@ -23,20 +23,20 @@ final class Recovery {
     private final ProcessId self;
     private final Replica replica;
     private final BiConsumer<String, JobMessage> outbox;
-    private final long patience;
+    private final long timeout;
     private final Map<String, Cursor> pending = new HashMap<>();
     private long givesUpAt = Alarm.NEVER;
 
     Recovery(
             ProcessId self,
             List<String> voters,
-            Duration patience,
+            Duration timeout,
             Replica replica,
             BiConsumer<String, JobMessage> outbox) {
         this.self = self;
         this.replica = replica;
         this.outbox = outbox;
-        this.patience = patience.toNanos();
+        this.timeout = timeout.toNanos();
         if (voters.contains(self.nodeId())) {
             voters.forEach(voter -> pending.put(voter, new Cursor(0, "", Long.MIN_VALUE)));
             pending.remove(self.nodeId());
@@ -49,7 +49,7 @@ final class Recovery {
 
     /** Returns the time of the next call. The first call begins the recovery. */
     long tick(Voters voters, long now) {
-        givesUpAt = Math.min(givesUpAt, now + patience);
+        givesUpAt = Math.min(givesUpAt, now + timeout);
         pending.keySet().removeAll(voters.outdated());
         long due = givesUpAt > now ? givesUpAt : Alarm.NEVER;
         for (String voter : voters.reachable()) {

@@ -1,6 +1,5 @@
 package io.coordination.peerjob;
 
-import io.coordination.job.JobStore;
 import io.coordination.job.JobStore.Change;
 import io.coordination.job.JobStore.Row;
 import java.util.List;
@@ -34,13 +33,12 @@ record StoredJob(String name, long promised, long accepted, Row row, String hist
     }
 
     StoredJob changedBy(Change change, long ballot) {
-        String longer = change.history() + history;
         return new StoredJob(
                 name,
                 ballot,
                 ballot,
                 change.next(),
-                longer.substring(0, Math.min(longer.length(), JobStore.HISTORY_LENGTH)),
+                change.prependTo(history),
                 Stream.concat(Stream.of(ballot), writes.stream())
                         .limit(MAXIMUM_WRITES)
                         .toList());

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 record JobGroup(List<Snapshot> members, @Nullable JobsReport report) {
 
     /** The first instance waits for the store for 2 s. */
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /** Blocks for 3 s at most. The instance {@code self} comes first. */
     static List<JobGroup> ask(Instances instances, Collection<Snapshot> all, String self, String withHistory) {
@@ -32,7 +32,7 @@ record JobGroup(List<Snapshot> members, @Nullable JobsReport report) {
                         Collectors.toList()))
                 .values();
         Map<String, Question.Answer> answers = instances.ask(
-                groups.stream().map(members -> members.get(0).node()).toList(), Question.jobs(withHistory), PATIENCE);
+                groups.stream().map(members -> members.get(0).node()).toList(), Question.jobs(withHistory), TIMEOUT);
         return groups.stream()
                 .map(members -> {
                     Question.Answer answer = answers.get(members.get(0).node());

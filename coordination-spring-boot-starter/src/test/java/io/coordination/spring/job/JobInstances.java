@@ -86,7 +86,7 @@ final class JobInstances implements AutoCloseable {
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(20))
-                .atMost(Duration.ofSeconds(Long.getLong("patience", 60)))
+                .atMost(Duration.ofMinutes(1))
                 .untilAsserted(assertion);
     }
 

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counts the calls of the store for jobs that are due at the same time on 20 instances. */
 class StoreCallsTests {
@@ -35,15 +35,14 @@ class StoreCallsTests {
     private final Random random = new Random(1);
 
     @ParameterizedTest(name = "{0} threads")
-    @CsvSource({"1, 4", "8, 4"})
-    void fiveHundredJobsCostAFewCallsForEachRun(int threads, int callsForEachRun) {
+    @ValueSource(ints = {1, 8})
+    void fiveHundredJobsCostAFewCallsForEachRun(int threads) {
         List<String> jobs = start(500, EACH_MINUTE, threads);
 
         pass(PERIOD);
 
-        System.out.println("## " + store.calls + " " + store.rows);
         assertThat(runs).containsExactlyInAnyOrderElementsOf(jobs);
-        assertThat(store.calls).isLessThanOrEqualTo(callsForEachRun * jobs.size());
+        assertThat(store.calls).isLessThanOrEqualTo(4 * jobs.size());
     }
 
     @Test
@@ -52,7 +51,6 @@ class StoreCallsTests {
 
         pass(PERIOD);
 
-        System.out.println("## " + store.calls + " " + store.rows);
         assertThat(runs).hasSize(1);
         assertThat(store.calls).isLessThanOrEqualTo(4 * INSTANCES);
     }
@@ -77,7 +75,6 @@ class StoreCallsTests {
         }
         settle();
         store.calls = 0;
-        store.rows = 0;
         return jobs;
     }
 
@@ -155,34 +152,26 @@ class StoreCallsTests {
         private final JobStore store;
         int calls;
 
-        /** Read or written. */
-        int rows;
-
         CountingStore(JobStore store) {
             this.store = store;
         }
 
         @Override
         public Rows read(List<String> jobs) {
-            count(jobs);
+            calls++;
             return store.read(jobs);
         }
 
         @Override
         public Set<String> replace(List<Change> changes) {
-            count(changes);
+            calls++;
             return store.replace(changes);
         }
 
         @Override
         public Map<String, String> histories(List<String> jobs) {
-            count(jobs);
-            return store.histories(jobs);
-        }
-
-        private void count(List<?> jobs) {
             calls++;
-            rows += jobs.size();
+            return store.histories(jobs);
         }
     }
 }

@@ -25,7 +25,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 /** An application of release 0.2 and one of today have the same job, as during a rolling update. */
 class ReleasedJobsTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final Build released = Build.released("0.2", Build.APPLICATION);
     private final Deque<ConfigurableApplicationContext> applications = new ArrayDeque<>();
@@ -91,7 +91,7 @@ class ReleasedJobsTests {
     }
 
     private static void await(Callable<Boolean> condition) {
-        Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(condition);
+        Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(10)).until(condition);
     }
 
     private ConfigurableApplicationContext start(Build build, Store store, Job job) throws Exception {
