@@ -8,7 +8,6 @@ import java.util.concurrent.Executor;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.thread.Threading;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -47,7 +46,8 @@ final class CommonConfiguration {
 
     /** Empty unless the application enables them, and the JDK has them. */
     static Optional<Executor> virtualThreads(String prefix, Environment environment) {
-        return Threading.VIRTUAL.isActive(environment)
+        return environment.getProperty("spring.threads.virtual.enabled", boolean.class, false)
+                        && Runtime.version().feature() >= 21
                 ? Optional.of(new VirtualThreadTaskExecutor(prefix))
                 : Optional.empty();
     }

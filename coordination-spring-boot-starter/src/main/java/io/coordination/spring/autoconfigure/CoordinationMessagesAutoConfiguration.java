@@ -37,7 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Messages between instances: the synchronizer, its subscribers and the codec of payloads. */
 @AutoConfiguration(
         after = CoordinationAutoConfiguration.class,
-        afterName = "org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration")
+        afterName = {BootNames.JACKSON_OF_3, BootNames.JACKSON_OF_4})
 @EnableConfigurationProperties(CoordinationProperties.class)
 public final class CoordinationMessagesAutoConfiguration {
 

@@ -26,8 +26,8 @@ import org.springframework.util.function.SingletonSupplier;
 @AutoConfiguration(
         after = CoordinationAutoConfiguration.class,
         afterName = {
-            "org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration",
-            "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration"
+            BootNames.METRICS_3, BootNames.METRICS_4,
+            BootNames.COMPOSITE_REGISTRY_3, BootNames.COMPOSITE_REGISTRY_4
         })
 @ConditionalOnClass(MeterRegistry.class)
 @ConditionalOnBean(DistributedLockManager.class)

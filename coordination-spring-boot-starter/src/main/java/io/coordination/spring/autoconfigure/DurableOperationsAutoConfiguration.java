@@ -44,8 +44,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** Durable operations. An application that has none gets no table, connection or thread from it. */
 @AutoConfiguration(
         afterName = {
-            "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
-            "org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration"
+            BootNames.DATA_SOURCE_3, BootNames.DATA_SOURCE_4,
+            BootNames.TRANSACTION_3, BootNames.TRANSACTION_4
         })
 @Import(CommonConfiguration.class)
 public final class DurableOperationsAutoConfiguration {

@@ -22,7 +22,7 @@ import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** The fencing guard for data in a database, and the listener for the ends of transactions. */
-@AutoConfiguration(afterName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
+@AutoConfiguration(afterName = {BootNames.DATA_SOURCE_3, BootNames.DATA_SOURCE_4})
 @ConditionalOnClass({
     DataSource.class,
     JdbcTemplate.class,

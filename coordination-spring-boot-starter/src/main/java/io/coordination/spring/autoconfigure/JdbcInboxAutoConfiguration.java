@@ -20,8 +20,8 @@ import org.springframework.transaction.PlatformTransactionManager;
 /** The inbox in a database, for messages that are handled once for each node id, also across restarts. */
 @AutoConfiguration(
         afterName = {
-            "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
-            "org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration"
+            BootNames.DATA_SOURCE_3, BootNames.DATA_SOURCE_4,
+            BootNames.TRANSACTION_3, BootNames.TRANSACTION_4
         })
 @ConditionalOnClass({
     DataSource.class,

@@ -44,7 +44,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @AutoConfiguration(
         before = CoordinationAutoConfiguration.class,
         after = CoordinationPeersAutoConfiguration.class,
-        afterName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
+        afterName = {BootNames.DATA_SOURCE_3, BootNames.DATA_SOURCE_4})
 @ConditionalOnProperty(name = "coordination.store", havingValue = "jdbc")
 @ConditionalOnClass({DataSource.class, JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class})
 @ConditionalOnBean(DataSource.class)

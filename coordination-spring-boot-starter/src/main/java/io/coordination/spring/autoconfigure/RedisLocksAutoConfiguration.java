@@ -37,7 +37,7 @@ import org.springframework.util.ClassUtils;
 @AutoConfiguration(
         before = CoordinationAutoConfiguration.class,
         after = CoordinationPeersAutoConfiguration.class,
-        afterName = "org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration")
+        afterName = {BootNames.REDIS_3, BootNames.REDIS_4})
 @ConditionalOnProperty(name = "coordination.store", havingValue = "redis")
 @ConditionalOnClass(RedisConnectionFactory.class)
 @ConditionalOnBean(RedisConnectionFactory.class)

@@ -22,7 +22,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 /** Shared states: in a database, if there is one and the store of the locks has not taken them. */
 @AutoConfiguration(
         after = {CoordinationStateAutoConfiguration.class, RedisLocksAutoConfiguration.class},
-        afterName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
+        afterName = {BootNames.DATA_SOURCE_3, BootNames.DATA_SOURCE_4})
 public final class SharedStatesAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)

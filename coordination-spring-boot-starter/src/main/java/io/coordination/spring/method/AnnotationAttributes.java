@@ -71,7 +71,7 @@ record AnnotationAttributes(ConfigurableBeanFactory beans, Method method, Class<
 
     @Nullable
     String @Nullable [] parameterNames() {
-        return DefaultParameterNameDiscoverer.getSharedInstance().getParameterNames(method);
+        return new DefaultParameterNameDiscoverer().getParameterNames(method);
     }
 
     @Nullable
