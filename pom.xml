@@ -68,6 +68,7 @@
         <mybatis.version>3.5.19</mybatis.version>
         <mybatis-spring.version>4.0.0</mybatis-spring.version>
         <jcstress.version>0.16</jcstress.version>
+        <jetbrains-annotations.version>23.0.0</jetbrains-annotations.version>
         <lincheck.version>3.7</lincheck.version>
         <spotbugs-annotations.version>4.0.2</spotbugs-annotations.version>
         <jmh.version>1.37</jmh.version>
@@ -80,11 +81,13 @@
         <ws.version>8.18.3</ws.version>
         <tls-channel.version>0.10.1</tls-channel.version>
 
+        <ktfmt.version>0.64</ktfmt.version>
         <nullaway.version>0.14.3</nullaway.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
         <cyclonedx-maven-plugin.version>2.9.3</cyclonedx-maven-plugin.version>
         <japicmp-maven-plugin.version>0.27.0</japicmp-maven-plugin.version>
+        <kotlin-maven-plugin.version>2.3.21</kotlin-maven-plugin.version>
         <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
         <maven-compiler-plugin.version>3.15.0</maven-compiler-plugin.version>
         <maven-dependency-plugin.version>3.9.0</maven-dependency-plugin.version>
@@ -188,6 +191,12 @@
                 <groupId>com.tngtech.archunit</groupId>
                 <artifactId>archunit-junit5</artifactId>
                 <version>${archunit.version}</version>
+            </dependency>
+            <dependency>
+                <!-- Kotlin and its coroutines ask for different versions -->
+                <groupId>org.jetbrains</groupId>
+                <artifactId>annotations</artifactId>
+                <version>${jetbrains-annotations.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.jetbrains.lincheck</groupId>
@@ -316,6 +325,19 @@
                     </executions>
                 </plugin>
                 <plugin>
+                    <groupId>org.jetbrains.kotlin</groupId>
+                    <artifactId>kotlin-maven-plugin</artifactId>
+                    <version>${kotlin-maven-plugin.version}</version>
+                    <configuration>
+                        <jvmTarget>${maven.compiler.release}</jvmTarget>
+                        <!-- It would outlive the build -->
+                        <useDaemon>false</useDaemon>
+                        <args>
+                            <arg>-Werror</arg>
+                        </args>
+                    </configuration>
+                </plugin>
+                <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-surefire-plugin</artifactId>
                     <version>${maven-surefire-plugin.version}</version>
@@ -431,6 +453,16 @@
                                 <version>${palantir-java-format.version}</version>
                             </palantirJavaFormat>
                         </java>
+                        <kotlin>
+                            <includes>
+                                <include>src/**/*.kt</include>
+                            </includes>
+                            <ktfmt>
+                                <version>${ktfmt.version}</version>
+                                <style>KOTLINLANG</style>
+                                <maxWidth>120</maxWidth>
+                            </ktfmt>
+                        </kotlin>
                     </configuration>
                 </plugin>
                 <plugin>

@@ -132,6 +132,12 @@
             <optional>true</optional>
         </dependency>
         <dependency>
+            <!-- For suspending functions; brings Kotlin -->
+            <groupId>org.jetbrains.kotlinx</groupId>
+            <artifactId>kotlinx-coroutines-reactor</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
             <groupId>io.micrometer</groupId>
             <artifactId>micrometer-core</artifactId>
             <optional>true</optional>
@@ -362,6 +368,28 @@
             <plugin>
                 <groupId>com.github.siom79.japicmp</groupId>
                 <artifactId>japicmp-maven-plugin</artifactId>
+            </plugin>
+            <plugin>
+                <groupId>org.jetbrains.kotlin</groupId>
+                <artifactId>kotlin-maven-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <!-- Before the Java compiler, as each language uses classes of the other -->
+                        <phase>process-sources</phase>
+                        <goals>
+                            <goal>compile</goal>
+                        </goals>
+                        <configuration>
+                            <!-- The newest that Kotlin 1.9 of Spring Boot 3.5 can read -->
+                            <languageVersion>2.0</languageVersion>
+                            <apiVersion>2.0</apiVersion>
+                            <args combine.children="append">
+                                <arg>-Xexplicit-api=strict</arg>
+                                <arg>-Xsuppress-version-warnings</arg>
+                            </args>
+                        </configuration>
+                    </execution>
+                </executions>
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>

@@ -18,6 +18,7 @@
     <modules>
         <module>simulations</module>
         <module>compatibility</module>
+        <module>kotlin</module>
     </modules>
 
     <properties>

@@ -68,6 +68,7 @@ class ArchitectureTests {
             io.coordination.jdbc.SpringTransactions
             io.coordination.jdbc.StateTable
             io.coordination.jdbc.TableMailbox
+            io.coordination.kotlin.LocksKt
             io.coordination.redis.DedicatedRedisConnections
             io.coordination.redis.RedisJobStore
             io.coordination.redis.RedisLeaseStore
@@ -281,7 +282,10 @@ class ArchitectureTests {
     static void publicMeansMeantToBePublic(JavaClasses classes) {
         TreeSet<String> found = new TreeSet<>();
         for (JavaClass type : classes) {
-            if (type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC)) {
+            // Kotlin compiles internal classes to public ones
+            boolean isInternal = type.isAnnotatedWith("kotlin.Metadata")
+                    && !type.getPackageName().equals("io.coordination.kotlin");
+            if (type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC) && !isInternal) {
                 found.add(type.getName());
             }
         }

@@ -11,7 +11,6 @@ import io.coordination.lock.LockStatus;
 import io.coordination.lock.OnLost;
 import io.coordination.lock.Resource;
 import io.coordination.runtime.Observers;
-import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.Stepper;
 import io.coordination.time.Alarm;
 import java.time.Duration;
@@ -134,7 +133,7 @@ final class GroupMember implements ElectionOutlet {
     // ---- the work of a leader
 
     /** Returns whether work may begin in this term. */
-    boolean enter(LeaderTerm under, RunningBody body) {
+    boolean enter(LeaderTerm under, LeaderWork body) {
         return term == under && under.isHeld() && under.bodies.add(body);
     }
 
@@ -177,7 +176,7 @@ final class GroupMember implements ElectionOutlet {
     private void revoke(@Nullable LeaderTerm ending) {
         if (ending != null && !ending.isOver) {
             ending.isOver = true;
-            ending.bodies.forEach(body -> stepper.afterwards(body::interrupt));
+            ending.bodies.forEach(body -> stepper.afterwards(body.stop));
             List<Listeners.Registration> told = List.copyOf(listeners.all());
             ending.listeners.addAll(told);
             for (Listeners.Registration each : told) {

@@ -42,6 +42,19 @@ public interface InstanceCoordinator extends AutoCloseable {
             throws InterruptedException, X;
 
     /**
+     * As {@link #callAsLeader}, for work that has no thread of its own, such as a coroutine. Begin the work after this call. A step-down waits for its
+     * end, as it waits for a body.
+     *
+     * @param end completes when the work has ended
+     * @param stop called at most once, on any thread, when this instance no longer leads or is to stop; must not block or throw
+     * @throws NotLeaderException if this instance does not lead
+     */
+    default Leadership leadUntil(String group, CompletionStage<?> end, Runnable stop) {
+        throw new UnsupportedOperationException(
+                getClass().getName() + " does not pass leadUntil on to its coordinator.");
+    }
+
+    /**
      * Ends the leadership of this instance. Its work is stopped, and the winner of the next election follows. For the length of a lease this instance
      * does not want to lead. Completes when leadership is given up; at once if this instance does not lead.
      */

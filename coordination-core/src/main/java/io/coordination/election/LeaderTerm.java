@@ -3,7 +3,6 @@ package io.coordination.election;
 import io.coordination.lock.FencingToken;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseState;
-import io.coordination.runtime.RunningBody;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +15,7 @@ final class LeaderTerm implements Leadership {
     private final Lease lease;
 
     /** Calls that still run. Used in steps only, as {@link #listeners}. */
-    final Set<RunningBody> bodies = new HashSet<>();
+    final Set<LeaderWork> bodies = new HashSet<>();
 
     /** Listeners that have not returned since they were told that the term ends. */
     final Set<Listeners.Registration> listeners = new HashSet<>();
@@ -61,7 +60,7 @@ final class LeaderTerm implements Leadership {
 
     /** Work that has called {@link System#exit} counts as ended. */
     boolean isIdle() {
-        return bodies.stream().allMatch(RunningBody::isExiting)
+        return bodies.stream().allMatch(body -> body.isExiting.getAsBoolean())
                 && listeners.stream().allMatch(Listeners.Registration::isExiting);
     }
 

@@ -110,22 +110,36 @@ final class LeaseCoordinator implements InstanceCoordinator {
     @Override
     public <T extends @Nullable Object, X extends Exception> T callAsLeader(String group, LeaderBody<T, X> body)
             throws InterruptedException, X {
+        RunningBody running = new RunningBody();
+        LeaderWork work = new LeaderWork(running::interrupt, running::isExiting);
+        LeaderTerm term = enter(group, work);
+        try (LeaseFrame frame = term.lease().enter()) {
+            return body.run(term);
+        } finally {
+            running.leave();
+            stepper.act(now -> term.bodies.remove(work));
+        }
+    }
+
+    @Override
+    public Leadership leadUntil(String group, CompletionStage<?> end, Runnable stop) {
+        LeaderWork work = new LeaderWork(stop, () -> false);
+        LeaderTerm term = enter(group, work);
+        Object unused = end.whenComplete((value, failure) -> stepper.act(now -> term.bodies.remove(work)));
+        return term;
+    }
+
+    private LeaderTerm enter(String group, LeaderWork work) {
         GroupMember member = find(group);
         LeaderTerm term = member.term();
-        RunningBody running = new RunningBody();
-        if (term == null || !stepper.take(now -> member.enter(term, running))) {
+        if (term == null || !stepper.take(now -> member.enter(term, work))) {
             Leader leader = status(group).leader();
             throw new NotLeaderException(
                     group,
                     "This instance does not lead \"" + group + "\""
                             + (leader == null ? ", and the group has no leader." : ": " + leader.process() + " does."));
         }
-        try (LeaseFrame frame = term.lease().enter()) {
-            return body.run(term);
-        } finally {
-            running.leave();
-            stepper.act(now -> term.bodies.remove(running));
-        }
+        return term;
     }
 
     @Override

@@ -62,6 +62,20 @@ public interface Lease extends AutoCloseable {
      */
     LeaseFrame enter();
 
+    /**
+     * As {@link #enter}, for each stretch of work that moves between threads, such as a coroutine. It never blocks or throws, and a loss does not
+     * interrupt the thread. A lost lease is bound too, so that checks on the thread notice the loss.
+     *
+     * @return the action that unbinds the lease, to be run on the same thread
+     */
+    default Runnable attach() {
+        try {
+            return ThreadFrames.closing(enter());
+        } catch (LeaseLostException | IllegalStateException ended) {
+            return () -> {};
+        }
+    }
+
     /** Gives this handle up; the last one ends the grant. Further calls do nothing. Never throws, and never blocks: the store learns of it a moment later. */
     @Override
     void close();

@@ -130,6 +130,19 @@ final class LeaseGroup implements Lease {
         return () -> leave(frames);
     }
 
+    @Override
+    public Runnable attach() {
+        Deque<LeaseFrame> frames = new ArrayDeque<>();
+        LeaseHandle.forEach(this, lease -> frames.push(lease.push(OnLost.REPORT)));
+        if (frames.size() < leases.size()) {
+            // The application has wrapped the leases
+            ThreadFrames.closing(() -> leave(frames)).run();
+            return Lease.super.attach();
+        }
+        ThreadFrames.setCurrent(frames.getFirst(), this);
+        return ThreadFrames.closing(() -> leave(frames));
+    }
+
     /** Closes all frames, also after one has reported a loss. */
     private static void leave(Deque<LeaseFrame> frames) {
         LeaseLostException firstLoss = null;

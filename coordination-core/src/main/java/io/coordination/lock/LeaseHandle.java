@@ -175,9 +175,18 @@ final class LeaseHandle implements Lease {
     public LeaseFrame enter() {
         ensureHeld();
         prepareCallingThread();
+        return push(grant.waiter.options.onLost());
+    }
+
+    @Override
+    public Runnable attach() {
+        return ThreadFrames.closing(push(OnLost.REPORT));
+    }
+
+    LeaseFrame push(OnLost onLost) {
         // From now on only frames tell who holds it: a lease that outlives its frame belongs to asynchronous work
         grant.isBare = false;
-        return manager.frames.push(this);
+        return manager.frames.push(this, onLost);
     }
 
     @Override

@@ -77,6 +77,11 @@ public final class LockSet {
         return resources;
     }
 
+    /** {@return whether any of the locks has {@link OnLost#INTERRUPT}} */
+    public boolean interruptsWhenLost() {
+        return options.stream().anyMatch(each -> each.onLost() == OnLost.INTERRUPT);
+    }
+
     /** {@return a copy in which the options of each resource are changed} */
     public LockSet withOptions(UnaryOperator<LockOptions> change) {
         return new LockSet(resources, options.stream().map(change).toList());

@@ -27,9 +27,9 @@ final class ThreadFrames {
         final AtomicInteger closedHandles = new AtomicInteger();
     }
 
-    LeaseFrame push(LeaseHandle lease) {
+    LeaseFrame push(LeaseHandle lease, OnLost onLost) {
         Open frames = open.get();
-        Frame frame = new Frame(lease, frames);
+        Frame frame = new Frame(lease, frames, onLost);
         frame.outer = frames.innermost;
         if (frame.outer != null) {
             frame.outer.inner = frame;
@@ -50,6 +50,17 @@ final class ThreadFrames {
         if (frame instanceof Frame own) {
             own.current = group;
         }
+    }
+
+    /** Closes a frame without reporting a loss. */
+    static Runnable closing(LeaseFrame frame) {
+        return () -> {
+            try {
+                frame.close();
+            } catch (LeaseLostException expected) {
+                // The work goes on, and reports the loss at its end
+            }
+        };
     }
 
     /** Counts a handle that the calling thread has acquired. Returns the counter to raise when it is closed. */
@@ -107,15 +118,14 @@ final class ThreadFrames {
         private boolean isClosed;
         private boolean isPublished;
 
-        Frame(LeaseHandle lease, Open frames) {
+        Frame(LeaseHandle lease, Open frames, OnLost onLost) {
             this.frames = frames;
             this.lease = lease;
             this.current = lease;
             if (lease.grant().work == null && lease.grant().waiter.thread == RunningBody.thread()) {
                 lease.grant().work = body;
             }
-            this.interrupter =
-                    lease.grant().waiter.options.onLost() == OnLost.INTERRUPT ? loss -> body.interrupt() : null;
+            this.interrupter = onLost == OnLost.INTERRUPT ? loss -> body.interrupt() : null;
             if (interrupter != null) {
                 lease.grant().lossListeners().add(interrupter);
             }

@@ -39,6 +39,9 @@ final class OperationCall<T extends @Nullable Object> extends Turn
         <R extends @Nullable Object> OperationHandle<R> nest(Operation<R> operation, OperationCall<?> outer)
                 throws InterruptedException;
 
+        /** As {@link OperationContext#attach}. */
+        Runnable attach(OperationCall<?> call);
+
         /** As {@link InterceptedCall#beginCommit}. */
         boolean beginCommit(OperationCall<?> call);
 
@@ -119,6 +122,11 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     @Override
     public String name() {
         return operation.name();
+    }
+
+    @Override
+    public Runnable attach() {
+        return owner.attach(this);
     }
 
     @Override

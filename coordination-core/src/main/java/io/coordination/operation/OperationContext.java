@@ -50,6 +50,16 @@ public interface OperationContext {
     Optional<Lease> lease();
 
     /**
+     * Makes this the {@linkplain AtomicOperationExecutor#current() operation of the calling thread}, for each stretch of an asynchronous body that moves
+     * between threads, such as a coroutine. Operations that the thread starts meanwhile are nested in this one.
+     *
+     * @return the action that undoes this, to be run on the same thread
+     */
+    default Runnable attach() {
+        return () -> {};
+    }
+
+    /**
      * Runs another operation within this turn, without queueing; its time ends with this one's. If it succeeds and this
      * one fails later, it is rolled back then. As {@link AtomicOperationExecutor#execute} on the thread of the body.
      *

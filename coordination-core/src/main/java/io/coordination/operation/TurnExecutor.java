@@ -319,6 +319,12 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     }
 
     @Override
+    public Runnable attach(OperationCall<?> call) {
+        OperationCall<?> before = threads.enter(call);
+        return () -> threads.enter(before);
+    }
+
+    @Override
     public boolean beginCommit(OperationCall<?> call) {
         runner.awaitNested(call);
         return locked(() -> call.begun().beginCommit());

@@ -31,7 +31,8 @@ import org.springframework.core.annotation.AliasFor;
  * their own for each subscription, without blocking; all others wait for their turn on the calling thread and run there. A
  * cancelled future or subscription cancels the operation. Inside the method the operation is reached by {@link
  * io.coordination.operation.AtomicOperationExecutor#current()}, in a {@code Mono} or {@code Flux} as the value of the key {@code
- * OperationContext.class} in the Reactor context.
+ * OperationContext.class} in the Reactor context. A suspending Kotlin function or a {@code Flow} waits without a thread, and the operation follows
+ * its coroutine across threads.
  *
  * <p>A call from within another operation runs within the turn of that one. If it succeeds and the outer one fails later, it is
  * rolled back then.

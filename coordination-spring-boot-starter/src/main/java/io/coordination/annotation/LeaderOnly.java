@@ -23,7 +23,7 @@ import org.springframework.core.annotation.AliasFor;
  *
  * <p>Order: around {@link WithLock} and {@link AtomicOperation} of the same method, and thereby around {@code @Transactional}. The method does its
  * work before it returns: one that returns a {@code CompletionStage}, {@code Mono} or {@code Flux} stops the application at start-up, as does an
- * unknown group, or a method that no proxy can intercept.
+ * unknown group, or a method that no proxy can intercept. A suspending Kotlin function or a {@code Flow} works, and is cancelled instead of interrupted.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)

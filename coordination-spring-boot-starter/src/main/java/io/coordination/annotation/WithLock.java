@@ -34,6 +34,9 @@ import org.springframework.core.annotation.AliasFor;
  * on each subscription, without blocking; all others block the calling thread while they wait. A reactive transaction is
  * not checked before its commit; {@link OnLost#INTERRUPT} cancels it.
  *
+ * <p>Kotlin: a suspending function, and each collection of a {@code Flow}, waits without a thread, and holds the lock until it has ended. The lease
+ * follows the coroutine across threads.
+ *
  * <p>Order: the lock is taken before a transaction of the same method begins and released after it has completed, and is
  * taken within {@code @Async} and anew for each attempt of {@code @Retryable}. The arguments of a {@code @Validated} bean are checked before. A call from within a transaction keeps the
  * lock until that transaction has completed.

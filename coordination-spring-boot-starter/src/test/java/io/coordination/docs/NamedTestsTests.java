@@ -52,8 +52,8 @@ class NamedTestsTests {
         try (Stream<Path> modules = Files.walk(PROJECT, 3)) {
             for (Path module : modules.filter(directory -> Files.isDirectory(directory.resolve("src")))
                     .toList()) {
-                for (Path file : files(module.resolve("src"), "Tests.java", "Contract.java")) {
-                    sources.put(file.getFileName().toString().replace(".java", ""), Files.readString(file));
+                for (Path file : files(module.resolve("src"), "Tests.java", "Tests.kt", "Contract.java")) {
+                    sources.put(file.getFileName().toString().replaceFirst("\\.\\w+$", ""), Files.readString(file));
                 }
             }
         }

@@ -43,6 +43,7 @@ public final class ShedLockJobs implements JobFinder {
         if (annotation == null
                 || !interceptsMethods()
                 || annotation.name().contains("#{")
+                || method.isReactive()
                 || isReactive(method.method().getReturnType())) {
             return null;
         }

@@ -15,6 +15,7 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.StaticMethodMatcherPointcut;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
@@ -34,7 +35,7 @@ public final class JobAdvicePostProcessor implements BeanPostProcessor {
     private static final Pointcut POINTCUT = new StaticMethodMatcherPointcut() {
         @Override
         public boolean matches(Method method, Class<?> targetClass) {
-            if (method.getParameterCount() > 0) {
+            if (method.getParameterCount() > (KotlinDetector.isSuspendingFunction(method) ? 1 : 0)) {
                 return false;
             }
             MergedAnnotations annotations = MergedAnnotations.from(

@@ -1,7 +1,8 @@
 package io.coordination.spring.job;
 
 import org.jspecify.annotations.Nullable;
-import org.reactivestreams.Publisher;
+import org.springframework.core.ReactiveAdapter;
+import org.springframework.core.ReactiveAdapterRegistry;
 import reactor.core.CoreSubscriber;
 import reactor.core.Scannable;
 import reactor.core.publisher.Flux;
@@ -40,10 +41,14 @@ final class JobPublishers {
     }
 
     /** Returns a publisher of the same kind, with the same values. */
-    @SuppressWarnings("unchecked")
     static Object mark(Object publisher, ScheduledMethod method, ScheduledCalls calls) {
-        Flux<Object> marked = new Marked(Flux.from((Publisher<Object>) publisher), method, calls);
-        return publisher instanceof Mono ? marked.singleOrEmpty() : marked;
+        ReactiveAdapter kind = ReactiveAdapterRegistry.getSharedInstance().getAdapter(publisher.getClass());
+        if (kind == null) {
+            // Advice may answer for a suspending function with a plain value
+            return publisher;
+        }
+        Flux<Object> marked = new Marked(Flux.from(kind.toPublisher(publisher)), method, calls);
+        return publisher instanceof Mono ? marked.singleOrEmpty() : kind.fromPublisher(marked);
     }
 
     static @Nullable ScheduledMethod methodOf(Object publisher) {

@@ -119,6 +119,13 @@ public final class ScheduledCall {
         }
     }
 
+    /** Makes a tick that of the calling thread, for a coroutine. Returns the action that undoes this. */
+    public Runnable attach(JobTick claimed) {
+        JobTick before = registry.currentTick().orElse(null);
+        registry.setCurrentTick(claimed);
+        return () -> registry.setCurrentTick(before);
+    }
+
     /** {@return whether the store has confirmed the claim} */
     public boolean isClaimed() {
         return firing.isClaimed();

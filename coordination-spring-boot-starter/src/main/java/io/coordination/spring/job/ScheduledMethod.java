@@ -7,6 +7,7 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.ClassUtils;
@@ -42,9 +43,11 @@ public record ScheduledMethod(Object target, Method method) {
                 || AnnotatedElementUtils.hasAnnotation(targetClass(), Async.class);
     }
 
-    boolean isReactive() {
-        return Set.of("reactor.core.publisher.Mono", "reactor.core.publisher.Flux")
-                .contains(method.getReturnType().getName());
+    /** {@return whether Spring subscribes to the method, instead of calling it for each tick} */
+    public boolean isReactive() {
+        return KotlinDetector.isSuspendingFunction(method)
+                || Set.of("reactor.core.publisher.Mono", "reactor.core.publisher.Flux", "kotlinx.coroutines.flow.Flow")
+                        .contains(method.getReturnType().getName());
     }
 
     /** Beans are compared by identity. */

@@ -1,9 +1,14 @@
 package io.coordination.spring.job;
 
 import java.lang.reflect.Field;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.KotlinDetector;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
+import org.springframework.scheduling.support.ScheduledTaskObservationContext;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -32,7 +37,23 @@ public final class SpringTasks {
             return methodOf(inner);
         }
         Object publisher = field(task, "publisher");
-        return publisher == null || !HAS_REACTOR ? null : JobPublishers.methodOf(publisher);
+        ScheduledMethod marked = publisher == null || !HAS_REACTOR ? null : JobPublishers.methodOf(publisher);
+        return marked != null ? marked : coroutineOf(task);
+    }
+
+    /** The publisher of a coroutine hides its source. Only the lambda that describes the task for observations has the bean. */
+    private static @Nullable ScheduledMethod coroutineOf(Runnable task) {
+        if (!(field(task, "contextSupplier") instanceof Supplier<?> lambda
+                && lambda.get() instanceof ScheduledTaskObservationContext described
+                && KotlinDetector.isKotlinType(described.getMethod().getDeclaringClass()))) {
+            return null;
+        }
+        return Arrays.stream(lambda.getClass().getDeclaredFields())
+                .flatMap(captured -> Stream.ofNullable(field(lambda, captured.getName())))
+                .filter(described.getMethod().getDeclaringClass()::isInstance)
+                .map(bean -> ScheduledMethod.of(bean, described.getMethod()))
+                .findFirst()
+                .orElse(null);
     }
 
     private static @Nullable Object field(Object owner, String name) {

@@ -53,7 +53,7 @@ record AnnotationAttributes(ConfigurableBeanFactory beans, Method method, Class<
     void checkName(String name) {
         @Nullable String @Nullable [] parameters = parameterNames();
         boolean refers = !name.contains("#{")
-                && IntStream.range(0, method.getParameterCount())
+                && IntStream.range(0, Signatures.parameterCount(method))
                         .mapToObj(i -> "[pa]" + i + (parameters == null ? "" : "|" + parameters[i]))
                         .anyMatch(argument -> Pattern.compile("(?<![\\p{L}\\p{N}])#(" + argument + ")\\b")
                                 .matcher(name)

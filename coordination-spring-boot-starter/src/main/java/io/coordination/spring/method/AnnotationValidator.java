@@ -151,7 +151,7 @@ final class AnnotationValidator implements SmartInitializingSingleton {
     /** A method that is called for each tenant would serve the first one only. */
     private static void warnOfMissingKey(DeclaredLock lock, Method method, String place) {
         if (lock.key() == null
-                && method.getParameterCount() > 0
+                && Signatures.parameterCount(method) > 0
                 && lock.whenBusy() == WhenBusy.SKIP
                 && !lock.options().minimumHold().isZero()) {
             log.warn(

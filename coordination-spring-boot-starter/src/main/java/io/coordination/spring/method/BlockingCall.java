@@ -10,13 +10,9 @@ import io.coordination.spring.job.ScheduledCall;
 import java.util.concurrent.CompletionStage;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Runs a method under its locks, until it returns or its stage completes. The calling thread waits for them. */
 record BlockingCall(LockedMethod method, RunningTransaction transaction) implements MethodCall {
-
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
     @Override
     public @Nullable Object run(MethodInvocation invocation) throws Throwable {
@@ -30,10 +26,7 @@ record BlockingCall(LockedMethod method, RunningTransaction transaction) impleme
             if (method.skips(refused, invocation)) {
                 return method.result().skipped();
             }
-            if (!method.proceedsAfter(refused)) {
-                throw refused;
-            }
-            log.warn("{} runs without its lock, as onStoreFailure says: {}", method.method(), refused.getMessage());
+            method.proceedOrThrow(refused);
             return invocation.proceed();
         }
         return method.result().isStage() ? untilCompleted(invocation, lease) : untilReturned(invocation, lease);

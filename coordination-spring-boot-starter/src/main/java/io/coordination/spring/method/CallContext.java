@@ -33,7 +33,7 @@ record CallContext(EvaluationContext shared, Map<String, Integer> positions, Met
     static Function<MethodInvocation, EvaluationContext> forCallsOf(
             Method method, @Nullable String @Nullable [] names, BeanFactory beans, TypeConverter texts) {
         Map<String, Integer> positions = new HashMap<>();
-        for (int i = 0; i < method.getParameterCount(); i++) {
+        for (int i = 0; i < Signatures.parameterCount(method); i++) {
             positions.put("p" + i, i);
             positions.put("a" + i, i);
             if (names != null && names[i] != null) {

@@ -45,8 +45,8 @@ final class CallExpressionRules {
     CallExpressionRules(ExpressionText written, Class<?> targetClass, @Nullable String @Nullable [] names) {
         Method method = written.method();
         this.written = written;
-        this.namesAreMissing = names == null && method.getParameterCount() > 0;
-        for (int i = 0; i < method.getParameterCount(); i++) {
+        this.namesAreMissing = names == null && Signatures.parameterCount(method) > 0;
+        for (int i = 0; i < Signatures.parameterCount(method); i++) {
             ResolvableType type = ResolvableType.forMethodParameter(method, i, targetClass);
             if (names != null && names[i] != null) {
                 named.put("#" + names[i], type);

@@ -55,13 +55,14 @@ final class DurableMethod {
 
     private static List<Type> argumentTypes(AnnotationAttributes attributes) {
         return Arrays.stream(attributes.method().getGenericParameterTypes())
+                .limit(Signatures.parameterCount(attributes.method()))
                 .map(type -> GenericTypeResolver.resolveType(type, attributes.targetClass()))
                 .toList();
     }
 
     private static Type resultType(AnnotationAttributes attributes) {
-        Type type =
-                GenericTypeResolver.resolveType(attributes.method().getGenericReturnType(), attributes.targetClass());
+        Type type = GenericTypeResolver.resolveType(
+                Signatures.genericReturnType(attributes.method()), attributes.targetClass());
         ReturnType kind = ReturnType.of(attributes.method(), attributes.targetClass());
         if (!kind.isStage() && !kind.isPublisher()) {
             return type;
@@ -93,7 +94,9 @@ final class DurableMethod {
         if (beanName == null) {
             lastCalled = RollbackMethod.Receiver.of(call);
         }
-        List<@Nullable Object> arguments = usesArguments ? Arrays.asList(call.getArguments()) : List.of();
+        List<@Nullable Object> arguments = usesArguments
+                ? Arrays.asList(call.getArguments()).subList(0, Signatures.parameterCount(call.getMethod()))
+                : List.of();
         return (Operation<T>) registered.of(arguments, (Operation<@Nullable Object>) operation);
     }
 }

@@ -44,7 +44,7 @@ final class DurableMethods {
         }
         if (ReturnType.of(attributes.method(), attributes.targetClass()) == ReturnType.FLUX) {
             problems.add(
-                    "durable: the method must not return a Flux, which emits values before the operation has succeeded. Return a Mono of a list.");
+                    "durable: the method must not return a Flux or Flow, which emits values before the operation has succeeded. Return a Mono of a list.");
         }
         List<String> formerNames = Arrays.stream(annotation.formerNames())
                 .map(former -> attributes.text("formerNames", former))

@@ -41,8 +41,8 @@ record LeaderMethod(String group, Elsewhere elsewhere, ReturnType result, Suppli
         List<String> problems = attributes.problems();
         String group = attributes.text("group", annotation.group());
         ReturnType result = ReturnType.of(attributes.method(), attributes.targetClass());
-        String returned = attributes.method().getReturnType().getSimpleName();
-        if (result.isStage() || result.isPublisher()) {
+        String returned = Signatures.returnType(attributes.method()).getSimpleName();
+        if ((result.isStage() || result.isPublisher()) && !Signatures.isCoroutine(attributes.method())) {
             problems.add("it returns " + returned
                     + ", and goes on after it has returned, so the end of the leadership could not stop it. Do the work before it returns, or call"
                     + " InstanceCoordinator.callAsLeader where it is done.");

@@ -42,7 +42,11 @@ final class ListenerMethod implements MessageHandler<Object> {
             known = new Callable(bean.getClass(), found);
             callable = known;
         }
-        ProxyMethod.call(bean, known.method, parameters.arguments(message));
+        if (Signatures.isCoroutine(method)) {
+            BlockingCoroutine.run(bean, known.method, parameters.arguments(message));
+        } else {
+            ProxyMethod.call(bean, known.method, parameters.arguments(message));
+        }
     }
 
     Object bean() {

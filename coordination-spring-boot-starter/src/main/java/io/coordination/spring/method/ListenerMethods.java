@@ -173,8 +173,12 @@ final class ListenerMethods {
         if (Modifier.isStatic(method.getModifiers())) {
             return "a static method would be called without the bean. Make it an instance method.";
         }
-        if (method.getReturnType() != void.class) {
-            return "it returns " + method.getReturnType().getSimpleName()
+        Class<?> returned = Signatures.returnType(method);
+        if (Signatures.isCoroutine(method) && Signatures.objectionToCoroutines() != null) {
+            return Signatures.objectionToCoroutines() + ".";
+        }
+        if (returned != void.class && !Signatures.isFlow(returned)) {
+            return "it returns " + returned.getSimpleName()
                     + ", which would be ignored. Let it return nothing; when it returns, the message is handled.";
         }
         Object bean = beans.getSingleton(beanName);

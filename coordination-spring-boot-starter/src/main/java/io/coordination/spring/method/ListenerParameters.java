@@ -8,7 +8,6 @@ import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.GenericTypeResolver;
 
@@ -20,11 +19,11 @@ record ListenerParameters(Type payload, List<Boolean> areMessages) {
 
     /** Null if they are none of a listener, which is added to {@code problems}. */
     static @Nullable ListenerParameters read(Method method, Class<?> targetClass, List<String> problems) {
-        List<Boolean> areMessages = Stream.of(method.getParameterTypes())
+        List<Boolean> areMessages = Signatures.parameterTypes(method).stream()
                 .map(type -> type == ReceivedMessage.class)
                 .toList();
         if (!POSSIBLE.contains(areMessages)) {
-            problems.add("it takes " + method.getParameterCount()
+            problems.add("it takes " + areMessages.size()
                     + " parameters that are not those of a listener. Let it take"
                     + " the payload, a ReceivedMessage of the payload, or both.");
             return null;

@@ -98,7 +98,15 @@ record LockedMethod(
         return isSkipped;
     }
 
-    boolean proceedsAfter(LockNotAcquiredException refused) {
+    /** Returns only if the call may run without the lock that it was refused. */
+    void proceedOrThrow(LockNotAcquiredException refused) {
+        if (!proceedsAfter(refused)) {
+            throw refused;
+        }
+        log.warn("{} runs without its lock, as onStoreFailure says: {}", method, refused.getMessage());
+    }
+
+    private boolean proceedsAfter(LockNotAcquiredException refused) {
         return refused.reason() == Reason.STORE_UNAVAILABLE && onStoreFailure() == OnStoreFailure.PROCEED;
     }
 
@@ -133,7 +141,7 @@ record LockedMethod(
         }
         if (onStoreFailure() == OnStoreFailure.PROCEED
                 && (result.isPublisher() || AnnotatedElementUtils.hasAnnotation(method, AtomicOperation.class))) {
-            problems.add("onStoreFailure: an operation, a Mono or a Flux does not run without its lock."
+            problems.add("onStoreFailure: an operation, a Mono, a Flux or a Flow does not run without its lock."
                     + " Set onStoreFailure to FAIL or SKIP on the method.");
         }
     }
@@ -141,8 +149,8 @@ record LockedMethod(
     private void checkCanSkip(String attribute, List<String> problems) {
         if (!result.canSkip() && ReturnType.objectionTo(method) == null) {
             problems.add("a skipped call has no value for its return type, which is "
-                    + method.getReturnType().getSimpleName()
-                    + ". Return void, Optional, Mono, Flux, or a CompletionStage of Void or Optional, or set "
+                    + Signatures.returnType(method).getSimpleName()
+                    + ". Return void, Optional, Mono, Flux, a nullable Kotlin type, or a CompletionStage of Void or Optional, or set "
                     + attribute + " to FAIL on the method.");
         }
     }

@@ -1,7 +1,6 @@
 package io.coordination.spring.method;
 
 import java.lang.reflect.Method;
-import java.util.Arrays;
 import java.util.stream.Collectors;
 import org.springframework.util.ClassUtils;
 
@@ -23,7 +22,7 @@ final class MethodNames {
         Class<?> named = ProxyMethod.isForInterfaces(targetClass)
                 ? method.getDeclaringClass()
                 : ClassUtils.getUserClass(targetClass);
-        return Arrays.stream(method.getParameterTypes())
+        return Signatures.parameterTypes(method).stream()
                 .map(Class::getSimpleName)
                 .collect(Collectors.joining(", ", named.getName() + "." + method.getName() + "(", ")"));
     }

@@ -164,12 +164,13 @@ record OperationMethod(
 
     private static void checkFlux(OperationOptions options, List<String> problems) {
         if (options.retries() > 0) {
-            problems.add("retries: a Flux is not tried again, as values of it have been passed on by then."
+            problems.add("retries: a Flux or Flow is not tried again, as values of it have been passed on by then."
                     + " Take retries out, or put Flux.retry where it is harmless.");
         }
         if (options.whenDuplicate() == WhenDuplicate.JOIN) {
-            problems.add("whenDuplicate: a Flux cannot be joined, as it has already emitted values. Use REJECT or"
-                    + " REPLACE, or return a Mono.");
+            problems.add(
+                    "whenDuplicate: a Flux or Flow cannot be joined, as it has already emitted values. Use REJECT or"
+                            + " REPLACE, or return a Mono.");
         }
     }
 

@@ -33,9 +33,11 @@ final class Publishers {
     }
 
     static boolean isOtherThanMonoOrFlux(Class<?> type) {
-        return (Publisher.class.isAssignableFrom(type) || isAdaptable(type))
-                && type != Mono.class
-                && type != Flux.class;
+        return isReactive(type) && type != Mono.class && type != Flux.class;
+    }
+
+    static boolean isReactive(Class<?> type) {
+        return Publisher.class.isAssignableFrom(type) || isAdaptable(type);
     }
 
     // The registry loads most of Reactor, so types of the JDK are recognized without it

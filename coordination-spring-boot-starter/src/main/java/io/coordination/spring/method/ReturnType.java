@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.KotlinDetector;
+import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
@@ -14,20 +14,25 @@ import org.springframework.util.ClassUtils;
 enum ReturnType {
     /** Any other value: a skipped call has nothing to return. */
     VALUE,
+    /** Also a Kotlin type that may be null. */
     NOTHING,
     OPTIONAL,
     STAGE,
     STAGE_OF_NOTHING,
     STAGE_OF_OPTIONAL,
     MONO,
+    /** Also a Kotlin Flow. */
     FLUX;
 
     static final boolean REACTIVE =
             ClassUtils.isPresent("reactor.core.publisher.Mono", ReturnType.class.getClassLoader());
 
     static ReturnType of(Method method, Class<?> targetClass) {
-        ResolvableType type = ResolvableType.forMethodReturnType(method, targetClass);
-        Class<?> raw = type.resolve(method.getReturnType());
+        ResolvableType type = Signatures.isSuspending(method)
+                ? ResolvableType.forType(
+                        GenericTypeResolver.resolveType(Signatures.genericReturnType(method), targetClass))
+                : ResolvableType.forMethodReturnType(method, targetClass);
+        Class<?> raw = type.resolve(Signatures.returnType(method));
         if (raw == void.class) {
             return NOTHING;
         }
@@ -41,10 +46,13 @@ enum ReturnType {
             }
             return value == Optional.class ? STAGE_OF_OPTIONAL : STAGE;
         }
+        if (Signatures.isFlow(raw)) {
+            return FLUX;
+        }
         return switch (raw.getName()) {
             case "reactor.core.publisher.Mono" -> MONO;
             case "reactor.core.publisher.Flux" -> FLUX;
-            default -> VALUE;
+            default -> Signatures.isNullable(method) ? NOTHING : VALUE;
         };
     }
 
@@ -73,9 +81,9 @@ enum ReturnType {
 
     /** Why the result does not tell when the work of the method ends; null if it does. */
     static @Nullable String objectionTo(Method method) {
-        Class<?> type = method.getReturnType();
-        if (KotlinDetector.isSuspendingFunction(method)) {
-            return "a suspending function is not supported. Return a Mono or Flux";
+        Class<?> type = Signatures.returnType(method);
+        if (Signatures.isCoroutine(method)) {
+            return objectionToCoroutine(type);
         }
         if (type == CompletionStage.class || type == CompletableFuture.class) {
             return null;
@@ -89,5 +97,18 @@ enum ReturnType {
                     + ", whose subscriptions cannot be followed. Return Mono or Flux";
         }
         return null;
+    }
+
+    private static @Nullable String objectionToCoroutine(Class<?> type) {
+        String missing = Signatures.objectionToCoroutines();
+        if (missing != null || Signatures.isFlow(type)) {
+            return missing;
+        }
+        return Future.class.isAssignableFrom(type)
+                        || CompletionStage.class.isAssignableFrom(type)
+                        || Publishers.isReactive(type)
+                ? "it suspends and returns " + type.getSimpleName()
+                        + ", whose work goes on after the function has returned. Await it in the function"
+                : null;
     }
 }

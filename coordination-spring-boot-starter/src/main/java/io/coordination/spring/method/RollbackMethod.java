@@ -37,7 +37,7 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
     }
 
     boolean takesContext() {
-        return method.getParameterCount() > arguments && !takesCause;
+        return Signatures.parameterCount(method) > arguments && !takesCause;
     }
 
     /** Calls the method, and waits for the stage or the publisher that it returns. */
@@ -58,15 +58,17 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
 
     private @Nullable Object call(Receiver receiver, @Nullable Object[] values, RollbackContext context)
             throws Exception {
-        @Nullable Object[] given = Arrays.copyOf(values, method.getParameterCount());
+        @Nullable Object[] given = Arrays.copyOf(values, Signatures.parameterCount(method));
         if (given.length > arguments) {
             given[arguments] = takesCause ? context.cause() : context;
         }
         Object proxy = receiver.proxy();
         Method ofProxy = ProxyMethod.of(proxy, method);
-        return ofProxy != null
-                ? ProxyMethod.call(proxy, ofProxy, given)
-                : ProxyMethod.call(ProxyMethod.innermost(receiver.target()), method, given);
+        Object target = ofProxy != null ? proxy : ProxyMethod.innermost(receiver.target());
+        Method callable = ofProxy != null ? ofProxy : method;
+        return Signatures.isCoroutine(method)
+                ? BlockingCoroutine.onSubscription(target, callable, given, context.lease())
+                : ProxyMethod.call(target, callable, given);
     }
 
     /** Finds the method that undoes an operation, by its name. */
@@ -111,7 +113,7 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
         /** All methods of this name, also inherited ones, without the operation itself. */
         List<Method> named() {
             return Arrays.stream(ReflectionUtils.getUniqueDeclaredMethods(ClassUtils.getUserClass(targetClass)))
-                    .filter(method -> method.getName().equals(name))
+                    .filter(method -> Signatures.hasName(method, name))
                     .filter(method -> !method.isBridge() && !method.isSynthetic())
                     .filter(method -> !method.equals(operation))
                     .toList();
@@ -119,7 +121,7 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
 
         private List<Class<?>> parameters(Method method) {
             List<Class<?>> types = new ArrayList<>();
-            for (int i = 0; i < method.getParameterCount(); i++) {
+            for (int i = 0; i < Signatures.parameterCount(method); i++) {
                 types.add(ResolvableType.forMethodParameter(method, i, targetClass)
                         .resolve(method.getParameterTypes()[i]));
             }
@@ -129,7 +131,7 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
         /** Null if the parameters of the method do not fit. */
         private @Nullable RollbackMethod fit(Method method) {
             List<Class<?>> types = parameters(method);
-            int count = operation.getParameterCount();
+            int count = Signatures.parameterCount(operation);
             if (types.size() >= count && takesArguments(types)) {
                 List<Class<?>> rest = types.subList(count, types.size());
                 boolean takesCause = rest.equals(List.of(Throwable.class));

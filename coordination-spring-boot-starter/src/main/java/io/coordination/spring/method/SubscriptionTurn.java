@@ -51,10 +51,15 @@ final class SubscriptionTurn {
         CompletableFuture<@Nullable Object> unused = result.whenComplete((value, failure) -> {
             if (failure == null) {
                 sink.success(value);
-            } else {
+            } else if (!(cancelled && failure instanceof CancellationException)) {
+                // A subscriber that cancelled needs no error, and Reactor would log it
                 sink.error(failure);
             }
         });
+        submit(body);
+    }
+
+    void submit(AsyncOperationBody<@Nullable Object> body) {
         try {
             Operation<@Nullable Object> bare = Operation.ofAsync(method.name(), context -> {
                 call.begins();
@@ -85,6 +90,13 @@ final class SubscriptionTurn {
         cancelled = true;
         CompletableFuture<Void> unused =
                 submitted.thenAccept(handle -> handle.cancel("the subscription was cancelled"));
+    }
+
+    /** Completes when the operation has succeeded, or its rollback is over. A cancelled operation has its result earlier. Never fails. */
+    CompletableFuture<?> succeededOrUndone() {
+        return result.thenApply(value -> true)
+                .exceptionallyCompose(failure ->
+                        submitted.thenCompose(OperationHandle::settled).handle((report, failed) -> false));
     }
 
     /** Calls the method, and returns its publisher. */
@@ -179,8 +191,7 @@ final class SubscriptionTurn {
         CompletableFuture<@Nullable Object> unused = handle.result().whenComplete((value, failure) -> {
             if (failure == null) {
                 result.complete(value);
-            } else if (!(cancelled && failure instanceof CancellationException)) {
-                // A subscriber that cancelled needs no error, and Reactor would log it
+            } else {
                 fail(failure);
             }
         });

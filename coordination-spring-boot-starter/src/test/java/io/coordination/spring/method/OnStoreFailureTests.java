@@ -45,10 +45,11 @@ class OnStoreFailureTests {
     @Test
     void anOperationDoesNotRunWithoutItsLock() {
         LockContext.with(Careless.class)
-                .run(failed -> assertThat(failed)
-                        .getFailure()
-                        .hasStackTraceContaining(
-                                "onStoreFailure: an operation, a Mono or a Flux does not run without its lock"));
+                .run(
+                        failed -> assertThat(failed)
+                                .getFailure()
+                                .hasStackTraceContaining(
+                                        "onStoreFailure: an operation, a Mono, a Flux or a Flow does not run without its lock"));
     }
 
     static class Desk {

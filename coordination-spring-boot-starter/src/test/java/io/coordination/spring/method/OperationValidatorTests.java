@@ -36,8 +36,8 @@ class OperationValidatorTests {
                 "Settings.blank(): The name of an operation is not blank",
                 "Settings.twoNames(): the annotation contradicts itself",
                 "Settings.noLimit(): cancelGrace = \"none\" is not a duration",
-                "Settings.retriedFlux(): retries: a Flux is not tried again",
-                "Settings.joinedFlux(): whenDuplicate: a Flux cannot be joined");
+                "Settings.retriedFlux(): retries: a Flux or Flow is not tried again",
+                "Settings.joinedFlux(): whenDuplicate: a Flux or Flow cannot be joined");
     }
 
     @Test

@@ -1,0 +1,76 @@
+package io.coordination.spring.method
+
+import kotlin.coroutines.AbstractCoroutineContextElement
+import kotlin.coroutines.Continuation
+import kotlin.coroutines.CoroutineContext
+import kotlinx.coroutines.CancellationException
+import kotlinx.coroutines.CompletableDeferred
+import kotlinx.coroutines.Job
+import kotlinx.coroutines.NonCancellable
+import kotlinx.coroutines.ThreadContextElement
+import kotlinx.coroutines.currentCoroutineContext
+import kotlinx.coroutines.ensureActive
+import kotlinx.coroutines.withContext
+import reactor.core.publisher.Mono
+import reactor.util.context.Context
+
+/**
+ * Calls a suspending function through Spring, and returns only when it has ended, also after a cancellation.
+ *
+ * Spring runs the function in a coroutine without a parent, and shows advice a Mono. A cancelled Mono does not report
+ * when its work has ended. So this element finds that coroutine when it first runs, and cancels it directly.
+ */
+internal class AdvisedCoroutine private constructor() :
+    AbstractCoroutineContextElement(Key), ThreadContextElement<Unit> {
+
+    private val end = CompletableDeferred<Any?>()
+
+    @Volatile private var running: Job? = null
+
+    @Volatile private var cancellation: CancellationException? = null
+
+    override fun updateThreadContext(context: CoroutineContext) {
+        // Advice that retries starts further coroutines, one after the other
+        if (running?.isCompleted != false && !end.isCompleted) {
+            running = context[Job]
+            passOnCancellation()
+        }
+    }
+
+    override fun restoreThreadContext(context: CoroutineContext, oldState: Unit) = Unit
+
+    /** If the function has already succeeded, inner advice may be committing. Then only the Mono tells the end. */
+    private fun passOnCancellation() {
+        val cause = cancellation ?: return
+        val job = running?.takeUnless { it.isCompleted } ?: return
+        job.invokeOnCompletion { failure -> if (failure != null) end.completeExceptionally(failure) }
+        job.cancel(cause)
+    }
+
+    private suspend fun await(result: Mono<*>, context: Context): Any? {
+        val subscription =
+            result.subscribe({ end.complete(it) }, { end.completeExceptionally(it) }, { end.complete(null) }, context)
+        try {
+            end.join()
+        } catch (cancelled: CancellationException) {
+            cancellation = cancelled
+            passOnCancellation()
+            withContext(NonCancellable) { end.await() }
+            throw cancelled
+        } finally {
+            subscription.dispose()
+        }
+        return end.await()
+    }
+
+    companion object Key : CoroutineContext.Key<AdvisedCoroutine> {
+
+        /** @param start passes the continuation to Spring as the last argument, and returns what Spring returns */
+        suspend fun call(context: Context, start: (Continuation<Any?>) -> Any?): Any? {
+            val caller = currentCoroutineContext().apply { ensureActive() }
+            val advised = AdvisedCoroutine()
+            val result = start(Continuation(caller + context.toElements() + advised) {})
+            return if (result is Mono<*>) advised.await(result, context) else result
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.coordination.spring.method
+
+import io.coordination.lock.Lease
+import io.coordination.operation.OperationContext
+import java.lang.reflect.Method
+import java.util.concurrent.CompletableFuture
+import kotlinx.coroutines.flow.Flow
+import kotlinx.coroutines.flow.collect
+import kotlinx.coroutines.job
+import kotlinx.coroutines.reactive.asFlow
+import kotlinx.coroutines.runBlocking
+import kotlinx.coroutines.withContext
+import org.reactivestreams.Publisher
+import reactor.core.publisher.Mono
+import reactor.util.context.Context
+
+/**
+ * Runs a listener or a rollback on the thread that is meant for it, which may have a transaction. An interrupt cancels
+ * the coroutine.
+ */
+internal object BlockingCoroutine {
+
+    @JvmStatic
+    fun run(bean: Any?, method: Method, arguments: Array<Any?>) = run(bean, method, arguments, Context.empty())
+
+    /**
+     * Blocks the subscriber. The thread has the operation of a rollback, and the context has only the surrounding one.
+     */
+    @JvmStatic
+    fun onSubscription(bean: Any?, method: Method, arguments: Array<Any?>, lease: Lease?): Any =
+        Mono.deferContextual { surroundings ->
+            val context = Context.of(surroundings).delete(OperationContext::class.java)
+            Mono.fromCallable {
+                run(bean, method, arguments, if (lease == null) context else LeaseContext.with(context, lease))
+            }
+        }
+
+    private fun run(bean: Any?, method: Method, arguments: Array<Any?>, context: Context) {
+        var end: CompletableFuture<Unit>? = null
+        try {
+            runBlocking {
+                end =
+                    CompletableFuture<Unit>().also { future ->
+                        coroutineContext.job.invokeOnCompletion { future.complete(Unit) }
+                    }
+                call(bean, method, arguments, context)
+            }
+        } finally {
+            // After an interrupt, runBlocking does not wait for the cancelled coroutine
+            end?.join()
+        }
+    }
+
+    private suspend fun call(bean: Any?, method: Method, arguments: Array<Any?>, context: Context) {
+        withContext(context.toElements()) {
+            val result =
+                if (Signatures.isSuspending(method)) {
+                    AdvisedCoroutine.call(context) { ProxyMethod.call(bean, method, arguments + it) }
+                } else {
+                    ProxyMethod.call(bean, method, arguments)
+                }
+            when (result) {
+                is Flow<*> -> result.collect()
+                is Publisher<*> -> result.asFlow().collect()
+            }
+        }
+    }
+}

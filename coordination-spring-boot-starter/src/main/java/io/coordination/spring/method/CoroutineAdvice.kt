@@ -1,0 +1,90 @@
+package io.coordination.spring.method
+
+import io.coordination.annotation.LeaderOnly.Elsewhere
+import io.coordination.election.NotLeaderException
+import io.coordination.job.JobTick
+import io.coordination.lock.LockNotAcquiredException
+import io.coordination.spring.job.ScheduledCall
+import java.util.concurrent.CompletableFuture
+import kotlinx.coroutines.CancellationException
+import kotlinx.coroutines.Dispatchers
+import kotlinx.coroutines.currentCoroutineContext
+import kotlinx.coroutines.isActive
+import kotlinx.coroutines.job
+import kotlinx.coroutines.withContext
+import org.aopalliance.intercept.MethodInvocation
+import reactor.util.context.Context
+
+/**
+ * Applies the annotations of a method to one call or collection, in the order of [AnnotatedMethod.call].
+ *
+ * @param work calls the method, in a context that has its leases
+ */
+internal class CoroutineAdvice(
+    private val method: AnnotatedMethod,
+    private val call: MethodInvocation,
+    private val work: suspend (Context) -> Any?,
+) {
+
+    suspend fun run(): Any? {
+        val context = reactorContext()
+        val job = method.job()
+        val scheduled = context.find<ScheduledCall>()
+        if (job == null || scheduled == null || !scheduled.enter(call)) {
+            return onLeader(context, ::locked)
+        }
+        val outcome = runCatching { onLeader(context) { claiming(job, scheduled, it) } }
+        scheduled.leave()
+        scheduled.finish(outcome.exceptionOrNull())
+        return outcome.getOrThrow()
+    }
+
+    private suspend fun claiming(job: JobMethod, scheduled: ScheduledCall, context: Context): Any? {
+        val tick = withContext(Dispatchers.IO) { job.begin(scheduled) } ?: return null
+        return locked(context.put(JobTick::class.java, tick))
+    }
+
+    private suspend fun onLeader(context: Context, inner: suspend (Context) -> Any?): Any? {
+        val leader = method.leader() ?: return inner(context)
+        val stop = CompletableFuture<Unit>()
+        val end = CompletableFuture<Unit>()
+        val leadership =
+            try {
+                leader.coordinator().get().leadUntil(leader.group(), end) { stop.complete(Unit) }
+            } catch (elsewhere: NotLeaderException) {
+                return if (leader.elsewhere() == Elsewhere.FAIL) throw elsewhere else leader.result().skipped()
+            }
+        try {
+            return reportingLoss(leadership.lease()) {
+                val scope = currentCoroutineContext().job
+                stop.thenRun { scope.cancel() }
+                inner(LeaseContext.with(context, leadership.lease()))
+            }
+        } catch (cancelled: CancellationException) {
+            if (currentCoroutineContext().isActive) {
+                leadership.ensureHeld()
+            }
+            throw cancelled
+        } finally {
+            end.complete(Unit)
+        }
+    }
+
+    private suspend fun locked(context: Context): Any? {
+        method.operation()?.let {
+            return CoroutineOperation(it, call, context).run(work)
+        }
+        val lock = method.lock() ?: return work(context)
+        val lease =
+            try {
+                CoroutineLease.acquire(lock.locks().get(), lock.locksOf(call), context)
+            } catch (refused: LockNotAcquiredException) {
+                if (lock.skips(refused, call)) {
+                    return lock.result().skipped()
+                }
+                lock.proceedOrThrow(refused)
+                return work(context)
+            }
+        return lease.hold { inside -> work(inside).also { ScheduledCall.of(call)?.workIsDone() } }
+    }
+}

@@ -1,0 +1,105 @@
+package io.coordination.spring.method
+
+import java.lang.reflect.Method
+import kotlin.coroutines.Continuation
+import kotlinx.coroutines.CoroutineScope
+import kotlinx.coroutines.CoroutineStart
+import kotlinx.coroutines.channels.Channel
+import kotlinx.coroutines.coroutineScope
+import kotlinx.coroutines.flow.Flow
+import kotlinx.coroutines.flow.FlowCollector
+import kotlinx.coroutines.flow.flow
+import kotlinx.coroutines.launch
+import kotlinx.coroutines.reactive.asFlow
+import kotlinx.coroutines.reactor.ReactorContext
+import kotlinx.coroutines.reactor.asFlux
+import org.aopalliance.intercept.MethodInvocation
+import org.reactivestreams.Publisher
+import org.springframework.aop.ProxyMethodInvocation
+import reactor.core.publisher.Mono
+import reactor.util.context.Context
+
+/**
+ * Runs a suspending function, or one that returns a Flow. Spring's advice exchanges a Mono or Flux for a suspending
+ * function.
+ */
+internal object CoroutineCall {
+
+    @JvmStatic
+    fun of(method: Method, annotated: AnnotatedMethod): MethodCall =
+        when {
+            !Signatures.isSuspending(method) -> MethodCall { collecting(annotated, it.copy()) }
+            Signatures.isFlow(Signatures.returnType(method)) ->
+                MethodCall { collectingAfterSuspension(annotated, it.copy()) }
+            else -> MethodCall { suspending(annotated, it.copy()) }
+        }
+
+    /**
+     * The work is a child of the caller. So a cancelled scope waits until the lock is released, although Spring resumes
+     * the caller at once.
+     */
+    private fun suspending(annotated: AnnotatedMethod, call: MethodInvocation): Mono<Any> = Mono.create { sink ->
+        val caller = call.continuation().context
+        val context = (caller[ReactorContext]?.context ?: Context.empty()).putAll(sink.contextView())
+        val advice = CoroutineAdvice(annotated, call) { inside -> AdvisedCoroutine.call(inside) { call.proceedIn(it) } }
+        val job =
+            CoroutineScope(caller + ReactorContext(context)).launch(start = CoroutineStart.UNDISPATCHED) {
+                runCatching { advice.run() }.fold(sink::success, sink::error)
+            }
+        sink.onCancel { job.cancel() }
+    }
+
+    private fun collecting(annotated: AnnotatedMethod, call: MethodInvocation): Flow<Any?> =
+        advised(annotated, call) {
+            call.copy().proceed() as Flow<*>? ?: error("${call.method} returned null instead of a Flow.")
+        }
+
+    private fun collectingAfterSuspension(annotated: AnnotatedMethod, call: MethodInvocation): Publisher<Any> {
+        val values =
+            advised(annotated, call) { inside ->
+                val flux = call.proceedIn(Continuation(call.continuation().context + inside.toElements()) {})
+                (flux as Publisher<*>).asFlow()
+            }
+        @Suppress("UNCHECKED_CAST") // a Flux has no null
+        return (values as Flow<Any>).asFlux()
+    }
+
+    /** Each collection is a call of its own. */
+    private fun advised(
+        annotated: AnnotatedMethod,
+        call: MethodInvocation,
+        source: (Context) -> Flow<Any?>,
+    ): Flow<Any?> = flow {
+        CoroutineAdvice(annotated, call) { inside -> emitAllFrom(inside, source) }.run()
+    }
+
+    /**
+     * Runs the source in a coroutine of its own, which waits until each value is consumed. With `flowOn`, the source
+     * would lose its thread's leases whenever the collector suspends.
+     */
+    private suspend fun FlowCollector<Any?>.emitAllFrom(inside: Context, source: (Context) -> Flow<Any?>) =
+        coroutineScope {
+            val values = Channel<Any?>()
+            val consumed = Channel<Unit>(1)
+            val producer =
+                launch(inside.toElements()) {
+                    source(inside).collect {
+                        values.send(it)
+                        consumed.receive()
+                    }
+                }
+            producer.invokeOnCompletion(values::close)
+            for (value in values) {
+                emit(value)
+                consumed.send(Unit)
+            }
+        }
+
+    /** An invocation can proceed only once, and only until the advice has returned. */
+    private fun MethodInvocation.copy(): MethodInvocation = (this as ProxyMethodInvocation).invocableClone()
+
+    private fun MethodInvocation.continuation() = arguments.last() as Continuation<*>
+
+    private fun MethodInvocation.proceedIn(continuation: Continuation<Any?>): Any? =
+        copy().apply { arguments[arguments.lastIndex] = continuation }.proceed()
+}

@@ -1,0 +1,78 @@
+package io.coordination.spring.method
+
+import io.coordination.lock.DistributedLockManager
+import io.coordination.lock.Lease
+import io.coordination.lock.LeaseLostException
+import io.coordination.lock.LockSet
+import kotlinx.coroutines.CancellationException
+import kotlinx.coroutines.NonCancellable
+import kotlinx.coroutines.coroutineScope
+import kotlinx.coroutines.currentCoroutineContext
+import kotlinx.coroutines.ensureActive
+import kotlinx.coroutines.future.await
+import kotlinx.coroutines.isActive
+import kotlinx.coroutines.job
+import kotlinx.coroutines.reactor.awaitSingle
+import kotlinx.coroutines.withContext
+import reactor.util.context.Context
+
+/** The locks of one coroutine. They are released when its work has ended, also after a cancellation. */
+internal class CoroutineLease
+private constructor(private val lease: Lease, private val wanted: LockSet, private val context: Context) {
+
+    suspend fun <T> hold(work: suspend (Context) -> T): T =
+        try {
+            reportingLoss(lease) {
+                if (wanted.interruptsWhenLost()) {
+                    val scope = currentCoroutineContext().job
+                    lease.onLost { scope.cancel() }
+                }
+                work(LeaseContext.with(context, lease))
+            }
+        } finally {
+            withContext(NonCancellable) { lease.closeAsync().await() }
+        }
+
+    companion object {
+
+        /** Waits without a thread. [hold] must follow. */
+        suspend fun acquire(locks: DistributedLockManager, wanted: LockSet, context: Context): CoroutineLease {
+            currentCoroutineContext().ensureActive()
+            val pending = SubscriptionLease()
+            try {
+                return CoroutineLease(pending.acquire(wanted, locks, context).awaitSingle(), wanted, context)
+            } catch (failure: Throwable) {
+                // A lease may arrive together with the cancellation
+                pending.end()
+                throw failure
+            }
+        }
+
+        /** The work of `withLock`. */
+        suspend fun <T> run(locks: DistributedLockManager, wanted: LockSet, body: suspend (Lease) -> T): T =
+            acquire(locks, wanted, reactorContext()).hold { inside ->
+                withContext(inside.toElements()) { body(inside.get(Lease::class.java)) }
+            }
+    }
+}
+
+/**
+ * Runs work in a scope of its own, which the loss of the lease may cancel. The caller then gets the loss, and not a
+ * cancellation.
+ */
+internal suspend fun <T> reportingLoss(lease: Lease, work: suspend () -> T): T {
+    val result =
+        try {
+            coroutineScope { work() }
+        } catch (failure: Throwable) {
+            val lost = LostLease.exceptionOf(lease)
+            when {
+                lost == null || failure is LeaseLostException -> Unit
+                failure !is CancellationException -> failure.addSuppressed(lost)
+                currentCoroutineContext().isActive -> throw lost
+            }
+            throw failure
+        }
+    LostLease.throwIfLost(lease)
+    return result
+}

@@ -1,0 +1,87 @@
+package io.coordination.spring.method;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.ResolvableType;
+import org.springframework.util.ClassUtils;
+
+/** Methods as their source declares them. A suspending Kotlin function has a further parameter in its class file, which also has its return type. */
+final class Signatures {
+
+    private static final String FLOW = "kotlinx.coroutines.flow.Flow";
+
+    /** Spring needs both to call a suspending function. */
+    private static final boolean HAS_COROUTINES = Stream.of(
+                    "kotlinx.coroutines.reactor.MonoKt", "kotlin.reflect.full.KCallables")
+            .allMatch(name -> ClassUtils.isPresent(name, Signatures.class.getClassLoader()));
+
+    private Signatures() {}
+
+    static boolean isSuspending(Method method) {
+        return KotlinDetector.isSuspendingFunction(method);
+    }
+
+    /** Whether the work of the method is done by a coroutine. */
+    static boolean isCoroutine(Method method) {
+        return isSuspending(method) || isFlow(method.getReturnType());
+    }
+
+    static boolean isFlow(Class<?> type) {
+        return type.getName().equals(FLOW);
+    }
+
+    /** Why coroutines cannot run here; null if they can. */
+    static @Nullable String objectionToCoroutines() {
+        return HAS_COROUTINES
+                ? null
+                : "coroutines need two libraries. Add org.jetbrains.kotlinx:kotlinx-coroutines-reactor and org.jetbrains.kotlin:kotlin-reflect";
+    }
+
+    static int parameterCount(Method method) {
+        return method.getParameterCount() - (isSuspending(method) ? 1 : 0);
+    }
+
+    static List<Class<?>> parameterTypes(Method method) {
+        return List.of(method.getParameterTypes()).subList(0, parameterCount(method));
+    }
+
+    static Type genericReturnType(Method method) {
+        if (!isSuspending(method)) {
+            return method.getGenericReturnType();
+        }
+        Type continuation = method.getGenericParameterTypes()[parameterCount(method)];
+        Type result = continuation instanceof ParameterizedType of ? of.getActualTypeArguments()[0] : Object.class;
+        if (result instanceof WildcardType wildcard) {
+            result = wildcard.getLowerBounds().length > 0 ? wildcard.getLowerBounds()[0] : Object.class;
+        }
+        return result.getTypeName().equals("kotlin.Unit") ? void.class : result;
+    }
+
+    static Class<?> returnType(Method method) {
+        return isSuspending(method)
+                ? ResolvableType.forType(genericReturnType(method)).toClass()
+                : method.getReturnType();
+    }
+
+    /** Whether a Kotlin function may return null. */
+    static boolean isNullable(Method method) {
+        return KotlinDetector.isKotlinType(method.getDeclaringClass()) && new MethodParameter(method, -1).isOptional();
+    }
+
+    /** Kotlin appends a suffix to the name of a function that is internal, or has value classes in its signature. */
+    static boolean hasName(Method method, String name) {
+        String compiled = method.getName();
+        return compiled.equals(name)
+                || (KotlinDetector.isKotlinType(method.getDeclaringClass())
+                        && (compiled.startsWith(name + "-")
+                                || (compiled.startsWith(name + "$") && !Modifier.isStatic(method.getModifiers()))));
+    }
+}

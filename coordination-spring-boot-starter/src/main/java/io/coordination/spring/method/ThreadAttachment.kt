@@ -1,0 +1,44 @@
+package io.coordination.spring.method
+
+import io.coordination.job.JobTick
+import io.coordination.lock.Lease
+import io.coordination.lock.LeaseState
+import io.coordination.operation.OperationContext
+import io.coordination.spring.job.ScheduledCall
+import kotlin.coroutines.AbstractCoroutineContextElement
+import kotlin.coroutines.CoroutineContext
+import kotlinx.coroutines.ThreadContextElement
+import kotlinx.coroutines.currentCoroutineContext
+import kotlinx.coroutines.reactor.ReactorContext
+import reactor.util.context.Context
+
+/** A coroutine keeps its leases, operation and tick where a Mono does, so each sees those of the other. */
+internal suspend fun reactorContext(): Context = currentCoroutineContext()[ReactorContext]?.context ?: Context.empty()
+
+/** The elements for a coroutine that runs in this context. */
+internal fun Context.toElements(): CoroutineContext = ReactorContext(this) + ThreadAttachment(this)
+
+/**
+ * Binds the leases, the operation and the tick to each thread while it runs the coroutine, for blocking code such as
+ * the fencing guard.
+ */
+private class ThreadAttachment(context: Context) :
+    AbstractCoroutineContextElement(Key), ThreadContextElement<List<Runnable>> {
+
+    companion object Key : CoroutineContext.Key<ThreadAttachment>
+
+    /** The innermost lease is the last one, so that it becomes the current one. */
+    private val leases = context.find<Lease>()?.let { LeaseContext.held(context).values - it + it }.orEmpty()
+    private val operation = context.find<OperationContext>()
+    private val call = context.find<ScheduledCall>()
+    private val tick = context.find<JobTick>()
+
+    override fun updateThreadContext(context: CoroutineContext): List<Runnable> =
+        leases.filter { it.state() != LeaseState.RELEASED }.map { it.attach() } +
+            listOfNotNull(operation?.attach(), tick?.let { call?.attach(it) })
+
+    override fun restoreThreadContext(context: CoroutineContext, oldState: List<Runnable>) =
+        oldState.asReversed().forEach { it.run() }
+}
+
+internal inline fun <reified T : Any> Context.find(): T? = getOrDefault<T>(T::class.java, null)

@@ -1,0 +1,111 @@
+package io.coordination.kotlin
+
+import io.coordination.annotation.CausalListener
+import io.coordination.annotation.WithLock
+import io.coordination.causal.CrossInstanceSynchronizer
+import io.coordination.causal.ReceivedMessage
+import java.util.concurrent.CopyOnWriteArrayList
+import kotlinx.coroutines.Dispatchers
+import kotlinx.coroutines.flow.Flow
+import kotlinx.coroutines.flow.flow
+import kotlinx.coroutines.withContext
+import kotlinx.coroutines.yield
+import org.assertj.core.api.Assertions.assertThat
+import org.junit.jupiter.api.AfterAll
+import org.junit.jupiter.api.Test
+import org.junit.jupiter.params.ParameterizedTest
+import org.junit.jupiter.params.provider.ValueSource
+import org.springframework.beans.factory.getBean
+import org.springframework.jdbc.core.JdbcTemplate
+import org.springframework.stereotype.Service
+
+class CoroutineListenerTests {
+
+    data class Sold(val number: Int, val note: String? = null)
+
+    @Service
+    class Listeners(private val jdbc: JdbcTemplate) {
+        val heard = CopyOnWriteArrayList<Any>()
+
+        @CausalListener("suspending")
+        suspend fun suspending(sold: Sold, message: ReceivedMessage<Sold>) {
+            withContext(Dispatchers.IO) { heard += message.payload() }
+        }
+
+        @CausalListener("flowing")
+        fun flowing(sold: Sold): Flow<Boolean> = flow { emit(withContext(Dispatchers.IO) { heard.add(sold) }) }
+
+        @CausalListener("locked")
+        @WithLock(name = "seat", key = "#sold.number")
+        suspend fun locked(sold: Sold) {
+            withContext(Dispatchers.IO) { heard += sold }
+        }
+
+        @CausalListener("slow", timeout = "2s", attempts = 1)
+        suspend fun slow(sold: Sold) {
+            try {
+                if (sold.number == 1) work.work()
+            } finally {
+                heard += sold
+            }
+        }
+
+        @CausalListener("shipped", oncePerApplication = true, key = "#sold.number")
+        suspend fun ship(sold: Sold) {
+            jdbc.update("insert into shipped values (?)", sold.number)
+            yield()
+            check(!failures.remove(sold))
+            heard += sold
+        }
+    }
+
+    private val heard = instance.getBean<Listeners>().heard.apply { clear() }
+
+    private fun publish(topic: String, sold: Sold) = instance.getBean<CrossInstanceSynchronizer>().publish(topic, sold)
+
+    @ParameterizedTest
+    @ValueSource(strings = ["suspending", "flowing", "locked"])
+    fun messagesAreHandledInOrder(topic: String) = test {
+        val sales = List(50) { Sold(it) }
+
+        sales.forEach { publish(topic, it) }
+
+        eventually { heard.size >= sales.size }
+        assertThat(heard).isEqualTo(sales)
+    }
+
+    @Test
+    fun aTimeoutCancelsTheListenerAndTheNextMessageFollows() = test {
+        publish("slow", Sold(1))
+        publish("slow", Sold(2))
+
+        work.cleaning.await()
+        work.mayEnd.complete(Unit)
+
+        eventually { heard.size == 2 }
+        assertThat(heard).containsExactlyInAnyOrder(Sold(1), Sold(2))
+    }
+
+    @Test
+    fun aFailureAfterASuspensionRollsTheTransactionBackAndIsRetried() = test {
+        val jdbc = instance.getBean<JdbcTemplate>()
+        jdbc.execute("create table shipped (number int)")
+        failures += Sold(7)
+
+        publish("shipped", Sold(7))
+
+        eventually { heard.isNotEmpty() && jdbc.queryForList("select * from shipped").isNotEmpty() }
+        assertThat(failures).isEmpty()
+        assertThat(jdbc.queryForList("select * from shipped")).hasSize(1)
+    }
+
+    companion object {
+        private val work = SlowCleanUp()
+        private val failures = CopyOnWriteArrayList<Sold>()
+        private val instances =
+            Instances(Listeners::class, properties = listOf("coordination.messages.topics.shipped.publish=durable"))
+        private val instance = instances.start()
+
+        @JvmStatic @AfterAll fun stop() = instances.close()
+    }
+}

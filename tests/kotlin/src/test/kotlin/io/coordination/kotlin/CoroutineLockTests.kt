@@ -1,0 +1,397 @@
+package io.coordination.kotlin
+
+import io.coordination.annotation.WhenBusy
+import io.coordination.annotation.WithLock
+import io.coordination.jdbc.JdbcFencingGuard
+import io.coordination.lock.Lease
+import io.coordination.lock.LeaseLostException
+import io.coordination.lock.LockNotAcquiredException
+import io.coordination.lock.LockSet
+import io.coordination.lock.OnLost
+import io.coordination.lock.Resource
+import java.io.IOException
+import java.time.Duration
+import java.util.Optional
+import java.util.UUID
+import java.util.concurrent.Executors
+import kotlinx.coroutines.CompletableDeferred
+import kotlinx.coroutines.CoroutineDispatcher
+import kotlinx.coroutines.CoroutineName
+import kotlinx.coroutines.Dispatchers
+import kotlinx.coroutines.asCoroutineDispatcher
+import kotlinx.coroutines.async
+import kotlinx.coroutines.awaitCancellation
+import kotlinx.coroutines.cancelAndJoin
+import kotlinx.coroutines.coroutineScope
+import kotlinx.coroutines.currentCoroutineContext
+import kotlinx.coroutines.flow.Flow
+import kotlinx.coroutines.flow.first
+import kotlinx.coroutines.flow.flow
+import kotlinx.coroutines.flow.map
+import kotlinx.coroutines.flow.onEach
+import kotlinx.coroutines.flow.toList
+import kotlinx.coroutines.joinAll
+import kotlinx.coroutines.launch
+import kotlinx.coroutines.reactor.awaitSingle
+import kotlinx.coroutines.reactor.mono
+import kotlinx.coroutines.withContext
+import kotlinx.coroutines.yield
+import org.assertj.core.api.Assertions.assertThat
+import org.junit.jupiter.api.AfterAll
+import org.junit.jupiter.api.Test
+import org.junit.jupiter.params.ParameterizedTest
+import org.junit.jupiter.params.provider.EnumSource
+import org.junit.jupiter.params.provider.MethodSource
+import org.springframework.beans.factory.getBean
+import org.springframework.context.ConfigurableApplicationContext
+import org.springframework.jdbc.core.JdbcTemplate
+import org.springframework.stereotype.Service
+import org.springframework.transaction.support.TransactionTemplate
+import reactor.core.publisher.Mono
+
+class CoroutineLockTests {
+
+    @JvmInline value class SeatId(val value: String)
+
+    @Service
+    class Shop {
+        @WithLock(name = "seat", key = "#seat", waitAtMost = "80s")
+        suspend fun sell(seat: String, body: suspend () -> Any): Any = body()
+
+        @WithLock(name = "seat", key = "#seat", waitAtMost = "80s")
+        fun stream(seat: String, body: suspend () -> Any): Flow<Any> = flow { emit(body()) }
+
+        @WithLock(name = "seat", key = "#seat")
+        fun streamThrice(seat: String, body: () -> Any): Flow<Any> = flow { repeat(3) { emit(body()) } }
+
+        @WithLock(name = "seat", key = "#seat", onLost = [OnLost.INTERRUPT])
+        suspend fun sellUntilLost(seat: String, body: suspend () -> Any): Any = body()
+
+        @WithLock(name = "seat", key = "#seat", onLost = [OnLost.INTERRUPT])
+        fun streamUntilLost(seat: String, body: suspend () -> Any): Flow<Any> = flow { emit(body()) }
+
+        @WithLock(name = "seat", key = "#seat")
+        suspend fun streamLater(seat: String, body: suspend () -> Any): Flow<Any> {
+            val first = body()
+            return flow { emit(first) }
+        }
+
+        @WithLock(name = "seat", key = "#seat", waitAtMost = "0s")
+        fun sellBlocking(seat: String, body: () -> Any): Any = body()
+
+        @WithLock(name = "seat", key = "#seat", waitAtMost = "0s")
+        fun sellReactively(seat: String, body: suspend () -> Any): Mono<Any> = mono { body() }
+
+        @WithLock(name = "seat", key = "#seat", waitAtMost = "0s")
+        suspend fun sellById(seat: SeatId, price: Int = 5): String = seat.value + price
+
+        @WithLock(name = "seat", key = "#seat", waitAtMost = "0s", whenBusy = [WhenBusy.SKIP])
+        suspend fun nullable(seat: String): String? = seat
+
+        @WithLock(name = "seat", key = "#seat", waitAtMost = "0s", whenBusy = [WhenBusy.SKIP])
+        fun nullableBlocking(seat: String): String? = seat
+
+        @WithLock(name = "seat", key = "#seat", waitAtMost = "0s", whenBusy = [WhenBusy.SKIP])
+        suspend fun optional(seat: String): Optional<String> = Optional.of(seat)
+
+        @WithLock(name = "seat", key = "#seat", waitAtMost = "0s", whenBusy = [WhenBusy.SKIP])
+        fun values(seat: String): Flow<String> = flow { repeat(3) { emit(seat) } }
+    }
+
+    enum class Form {
+        SUSPEND,
+        FLOW,
+        CODE,
+    }
+
+    private val seat = UUID.randomUUID().toString()
+    private val resource = Resource.of("seat", seat)
+    private val shop = a.getBean<Shop>()
+
+    private suspend fun Form.locked(instance: ConfigurableApplicationContext = a, body: suspend () -> Any): Any =
+        when (this) {
+            Form.SUSPEND -> instance.getBean<Shop>().sell(seat, body)
+            Form.FLOW -> instance.getBean<Shop>().stream(seat, body).toList().single()
+            Form.CODE ->
+                instance.locks.withLock(resource, a.locks.optionsFor(resource).withWaitAtMost(Duration.ofSeconds(80))) {
+                    body()
+                }
+        }
+
+    private fun token() = a.locks.current().orElseThrow().token()
+
+    private fun isFree() = b.locks.isFree(resource)
+
+    private fun waiting() = a.locks.status(resource).map { it.waiting() }.orElse(0)
+
+    @ParameterizedTest
+    @EnumSource
+    fun twoHundredCoroutinesOfTwoInstancesLoseNoUpdate(form: Form) = test {
+        val jdbc = a.getBean<JdbcTemplate>()
+        jdbc.update("insert into sales values (?, 0)", seat)
+
+        List(200) { buyer ->
+                launch {
+                    form.locked(if (buyer % 2 == 0) a else b) {
+                        val sold = withContext(Dispatchers.IO) { sold() }
+                        withContext(Dispatchers.IO) {
+                            jdbc.update("update sales set sold = ? where seat = ?", sold.single() + 1, seat)
+                        }
+                    }
+                }
+            }
+            .joinAll()
+
+        assertThat(sold()).containsExactly(200)
+    }
+
+    private fun sold() =
+        a.getBean<JdbcTemplate>().query("select sold from sales where seat = ?", { row, _ -> row.getInt(1) }, seat)
+
+    @ParameterizedTest
+    @EnumSource
+    fun waitersLeaveTheirOnlyThreadFreeAndGoOnInTheirContext(form: Form) = test {
+        Executors.newSingleThreadExecutor().asCoroutineDispatcher().use { single ->
+            val thread = withContext(single) { Thread.currentThread() }
+            val held = b.locks.acquire(resource)
+            val waiters =
+                List(50) {
+                    async(single + CoroutineName("buyer")) {
+                        form.locked { Thread.currentThread() to currentCoroutineContext()[CoroutineName] }
+                    }
+                }
+            eventually { waiting() == 50 }
+
+            withContext(single) { held.close() }
+
+            assertThat(waiters.map { it.await() }).containsOnly(thread to CoroutineName("buyer"))
+            assertThat(withContext(single) { a.locks.current() }).isEmpty
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    fun theLeaseFollowsTheCoroutineForEveryKindOfReEntry(form: Form) = test {
+        form.locked {
+            val token = token()
+            yield()
+            val seen =
+                withContext(Dispatchers.IO) {
+                    Form.entries.map { inner -> inner.locked { token() } } +
+                        shop.sellBlocking(seat) { token() } +
+                        coroutineScope { async(Dispatchers.Default) { token() }.await() } +
+                        shop.sellReactively(seat) { shop.sell(seat) { token() } }.awaitSingle() +
+                        shop.streamLater(seat) { token() }.first()
+                }
+            assertThat(seen).hasSize(7).containsOnly(token)
+            assertThat(isFree()).isFalse
+        }
+        eventually { !a.locks.holds(resource) }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    fun anotherCoroutineOnTheSameThreadHasNoLease(form: Form) = test {
+        Executors.newSingleThreadExecutor().asCoroutineDispatcher().use { single ->
+            val work = SlowCleanUp().apply { mayEnd.complete(Unit) }
+            val holder = launch(single) { form.locked { work.work() } }
+            work.begun.await()
+
+            withContext(single) {
+                assertThat(a.locks.current()).isEmpty
+                assertThat(failureOf { shop.sellById(SeatId(seat)) }).isInstanceOf(LockNotAcquiredException::class.java)
+                assertThat(failureOf { shop.sellBlocking(seat) {} }).isInstanceOf(LockNotAcquiredException::class.java)
+            }
+            holder.cancelAndJoin()
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    fun aTransactionOnAnotherThreadCommitsOnlyUnderTheLease(form: Form) = test {
+        suspend fun insert(sold: Int) =
+            withContext(Dispatchers.IO) {
+                a.getBean<TransactionTemplate>().executeWithoutResult {
+                    a.getBean<JdbcFencingGuard>().check(a.locks.current().orElseThrow())
+                    a.getBean<JdbcTemplate>().update("insert into sales values (?, ?)", seat, sold)
+                }
+            }
+
+        val failure = failureOf {
+            form.locked {
+                insert(1)
+                a.locks.revoke(resource)
+                insert(2)
+            }
+        }
+
+        assertThat(failure).isNotNull
+        assertThat(sold()).containsExactly(1)
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    fun aLostLeaseIsBoundToLaterThreadsAndReportedAtTheEnd(form: Form) = test {
+        var onThread: Throwable? = null
+
+        val failure = failureOf {
+            form.locked {
+                a.locks.revoke(resource)
+                onThread = withContext(Dispatchers.IO) { failureOf { a.locks.ensureHeld() } }
+            }
+        }
+
+        assertThat(listOf(onThread, failure)).hasOnlyElementsOfType(LeaseLostException::class.java)
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    fun aLossCancelsWorkThatAskedForIt(form: Form) = test {
+        val body: suspend () -> Any = {
+            a.locks.revoke(resource)
+            awaitCancellation()
+        }
+
+        val failure = failureOf {
+            when (form) {
+                Form.SUSPEND -> shop.sellUntilLost(seat, body)
+                Form.FLOW -> shop.streamUntilLost(seat, body).toList()
+                Form.CODE ->
+                    a.locks.withLock(resource, a.locks.optionsFor(resource).withOnLost(OnLost.INTERRUPT)) { body() }
+            }
+        }
+
+        assertThat(failure).isInstanceOf(LeaseLostException::class.java)
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    fun cancellationReleasesTheLockAfterTheCleanUp(form: Form) = test {
+        val work = SlowCleanUp()
+        val holder = launch { form.locked { work.work() } }
+        work.begun.await()
+
+        holder.cancel()
+        work.cleaning.await()
+        assertThat(isFree()).isFalse
+        assertThat(holder.isCompleted).isFalse
+
+        work.mayEnd.complete(Unit)
+        holder.join()
+        assertThat(isFree()).isTrue
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    fun cancellationEndsAWait(form: Form) = test {
+        val ran = CompletableDeferred<Unit>()
+        b.locks.acquire(resource).use {
+            val waiter = launch { form.locked { ran.complete(Unit) } }
+            eventually { waiting() == 1 }
+            waiter.cancelAndJoin()
+            eventually { waiting() == 0 }
+        }
+
+        assertThat(form.locked { ran.isCompleted }).isEqualTo(false)
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    fun aCancellationAtAnyMomentLeavesNoLease(form: Form) = test {
+        repeat(300) { round ->
+            val caller =
+                launch(if (round % 2 == 0) Dispatchers.Unconfined else Dispatchers.IO) { form.locked { yield() } }
+            repeat(round) { yield() }
+            caller.cancelAndJoin()
+        }
+
+        eventually { !a.locks.holds(resource) && waiting() == 0 }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    fun aCheckedExceptionReachesTheCallerAfterTheRelease(form: Form) = test {
+        assertThat(failureOf { form.locked { throw IOException("no paper") } })
+            .isInstanceOf(IOException::class.java)
+            .hasMessage("no paper")
+        assertThat(isFree()).isTrue
+    }
+
+    @Test
+    fun aFlowHoldsTheLockWhileItIsCollected() = test {
+        val values = shop.values(seat)
+        assertThat(isFree()).isTrue
+
+        assertThat(values.map { isFree() }.toList()).containsExactly(false, false, false)
+        assertThat(values.first()).isEqualTo(seat)
+        assertThat(isFree()).isTrue
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("dispatchers")
+    fun aFlowHasItsLeaseAfterItsCollectorHasSuspended(dispatcher: CoroutineDispatcher) = test {
+        val seen =
+            withContext(dispatcher) {
+                shop.streamThrice(seat) { a.locks.current().isPresent }.onEach { hop() }.toList()
+            }
+
+        assertThat(seen).containsExactly(true, true, true)
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("dispatchers")
+    fun theCallerHasNoLeaseAfterTheCall(dispatcher: CoroutineDispatcher) = test {
+        withContext(dispatcher) {
+            for (form in Form.entries) {
+                // The outer handle lets the inner release end without a suspension
+                form.locked {
+                    val outer = a.locks.current().orElseThrow()
+                    Form.entries.forEach { inner ->
+                        inner.locked { hop() }
+                        assertThat(a.locks.current()).containsSame(outer)
+                    }
+                }
+                assertThat(a.locks.current()).isEmpty
+            }
+        }
+    }
+
+    /** Always suspends, and goes on in another thread unless the dispatcher decides. */
+    private suspend fun hop() = Mono.just(Unit).delayElement(Duration.ofMillis(1)).awaitSingle()
+
+    @Test
+    fun aSkippedCallReturnsNothing() = test {
+        b.locks.acquire(resource).use {
+            assertThat(shop.nullable(seat)).isNull()
+            assertThat(shop.nullableBlocking(seat)).isNull()
+            assertThat(shop.optional(seat)).isEmpty
+            assertThat(shop.values(seat).toList()).isEmpty()
+        }
+    }
+
+    @Test
+    fun valueClassesAndDefaultArgumentsWork() = test { assertThat(shop.sellById(SeatId(seat))).isEqualTo(seat + 5) }
+
+    @Test
+    fun oneLeaseStandsForSeveralLocks() = test {
+        val both = listOf(resource, Resource.of("row", seat))
+
+        a.locks.withLock(LockSet.of(both, a.locks::optionsFor)) { lease: Lease ->
+            assertThat(withContext(Dispatchers.IO) { a.locks.current() }).containsSame(lease)
+            assertThat(shop.sellBlocking(seat) { token() }).isEqualTo(lease.byResource().getValue(resource).token())
+        }
+
+        assertThat(both.filter(a.locks::holds)).isEmpty()
+    }
+
+    companion object {
+        private val instances = Instances(Shop::class)
+        private val a =
+            instances.start().apply { getBean<JdbcTemplate>().execute("create table sales (seat text, sold int)") }
+        private val b = instances.start()
+
+        @JvmStatic fun dispatchers() = listOf(Dispatchers.Default, Dispatchers.Unconfined)
+
+        @JvmStatic @AfterAll fun stop() = instances.close()
+    }
+}
