@@ -28,6 +28,7 @@ import org.springframework.scheduling.TaskScheduler;
             "io.coordination.annotation",
             "io.coordination.spring",
             "io.coordination.jdbc",
+            "io.coordination.kotlin",
             "io.coordination.redis",
             "io.coordination.stomp"
         },

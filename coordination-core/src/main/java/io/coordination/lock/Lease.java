@@ -70,7 +70,7 @@ public interface Lease extends AutoCloseable {
      */
     default Runnable attach() {
         try {
-            return ThreadFrames.closing(enter());
+            return enter()::leave;
         } catch (LeaseLostException | IllegalStateException ended) {
             return () -> {};
         }

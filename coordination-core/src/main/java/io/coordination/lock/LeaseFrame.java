@@ -9,4 +9,13 @@ public interface LeaseFrame extends AutoCloseable {
     /** Unbinds the lease from the thread; it stays held. Throws {@link LeaseLostException} if it was lost. Further calls do nothing. */
     @Override
     void close();
+
+    /** As {@link #close}, without reporting a loss: for work that goes on elsewhere, and reports it at its end. */
+    default void leave() {
+        try {
+            close();
+        } catch (LeaseLostException expected) {
+            // The lease stays lost, so a later check sees it
+        }
+    }
 }

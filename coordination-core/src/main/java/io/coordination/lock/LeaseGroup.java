@@ -136,11 +136,11 @@ final class LeaseGroup implements Lease {
         LeaseHandle.forEach(this, lease -> frames.push(lease.push(OnLost.REPORT)));
         if (frames.size() < leases.size()) {
             // The application has wrapped the leases
-            ThreadFrames.closing(() -> leave(frames)).run();
+            frames.forEach(LeaseFrame::leave);
             return Lease.super.attach();
         }
         ThreadFrames.setCurrent(frames.getFirst(), this);
-        return ThreadFrames.closing(() -> leave(frames));
+        return () -> frames.forEach(LeaseFrame::leave);
     }
 
     /** Closes all frames, also after one has reported a loss. */

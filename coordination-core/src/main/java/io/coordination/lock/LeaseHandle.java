@@ -180,7 +180,7 @@ final class LeaseHandle implements Lease {
 
     @Override
     public Runnable attach() {
-        return ThreadFrames.closing(push(OnLost.REPORT));
+        return push(OnLost.REPORT)::leave;
     }
 
     LeaseFrame push(OnLost onLost) {

@@ -52,17 +52,6 @@ final class ThreadFrames {
         }
     }
 
-    /** Closes a frame without reporting a loss. */
-    static Runnable closing(LeaseFrame frame) {
-        return () -> {
-            try {
-                frame.close();
-            } catch (LeaseLostException expected) {
-                // The work goes on, and reports the loss at its end
-            }
-        };
-    }
-
     /** Counts a handle that the calling thread has acquired. Returns the counter to raise when it is closed. */
     AtomicInteger countHandle() {
         Open frames = open.get();

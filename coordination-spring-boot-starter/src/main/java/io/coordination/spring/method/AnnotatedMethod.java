@@ -1,6 +1,5 @@
 package io.coordination.spring.method;
 
-import java.lang.reflect.Method;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,10 +21,7 @@ record AnnotatedMethod(
     }
 
     /** How calls run: it depends on the annotations, and on what the method returns. */
-    MethodCall call(Method method, RunningTransaction transaction) {
-        if (Signatures.isCoroutine(method)) {
-            return CoroutineCall.of(method, this);
-        }
+    MethodCall call(RunningTransaction transaction) {
         MethodCall call = MethodCall.PROCEED;
         if (operation != null) {
             call = switch (operation.result()) {

@@ -103,7 +103,7 @@ final class AnnotatedMethods implements JobFinder {
             throw new InvalidAnnotationException(
                     problems.stream().map(what -> place + ": " + what).toList());
         }
-        return read.call(method, transaction);
+        return Signatures.isCoroutine(method) ? CoroutineCall.of(method, read) : read.call(transaction);
     }
 
     @Override

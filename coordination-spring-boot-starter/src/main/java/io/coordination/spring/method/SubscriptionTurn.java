@@ -2,7 +2,6 @@ package io.coordination.spring.method;
 
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseFrame;
-import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LeaseState;
 import io.coordination.lock.Resource;
 import io.coordination.operation.AsyncOperationBody;
@@ -158,15 +157,7 @@ final class SubscriptionTurn {
             }
             return start(outer, operation);
         } finally {
-            frames.forEach(SubscriptionTurn::leave);
-        }
-    }
-
-    private static void leave(LeaseFrame frame) {
-        try {
-            frame.close();
-        } catch (LeaseLostException expected) {
-            // The operation has the same grant, and reports the loss
+            frames.forEach(LeaseFrame::leave);
         }
     }
 
