@@ -75,15 +75,17 @@ class CoroutineListenerTests {
     }
 
     @Test
-    fun aTimeoutCancelsTheListenerAndTheNextMessageFollows() = test {
+    fun aTimeoutCancelsTheListenerAndTheNextMessageWaitsForItsEnd() = test {
         publish("slow", Sold(1))
         publish("slow", Sold(2))
 
         work.cleaning.await()
+        publish("suspending", Sold(0))
+        eventually { Sold(0) in heard }
         work.mayEnd.complete(Unit)
 
-        eventually { heard.size == 2 }
-        assertThat(heard).containsExactlyInAnyOrder(Sold(1), Sold(2))
+        eventually { heard.size == 3 }
+        assertThat(heard).containsExactly(Sold(0), Sold(1), Sold(2))
     }
 
     @Test

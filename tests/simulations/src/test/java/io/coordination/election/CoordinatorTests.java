@@ -182,6 +182,24 @@ class CoordinatorTests {
     }
 
     @Test
+    void aStepDownWaitsForWorkWithoutAThread() throws Exception {
+        lead();
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        CountDownLatch stopped = new CountDownLatch(1);
+        Leadership leadership = coordinator.leadUntil(GROUP, end, stopped::countDown);
+
+        CompletableFuture<?> down = coordinator.stepDown(GROUP).toCompletableFuture();
+
+        stopped.await();
+        assertThat(down).isNotDone();
+        assertThat(leadership.lease().remaining()).isPositive();
+        end.complete(null);
+        down.get();
+        assertThat(leadership.lease().remaining()).isZero();
+        assertThat(log).isEmpty();
+    }
+
+    @Test
     void aLeaderThatWasPausedSeesThatItLeadsNoMore() {
         Leadership leadership = lead();
 
