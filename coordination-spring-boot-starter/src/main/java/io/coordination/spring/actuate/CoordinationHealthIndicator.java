@@ -1,26 +1,11 @@
 package io.coordination.spring.actuate;
 
-import io.coordination.channel.Member;
-import io.coordination.discovery.Discovery;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.lock.DistributedLockManager;
-import io.coordination.lock.Lease;
-import io.coordination.lock.LockOptions;
-import io.coordination.lock.Resource;
 import io.coordination.lock.ThreadedLeaseStore;
-import io.coordination.operation.OperationCounts;
-import io.coordination.peer.PeerState;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
-import org.springframework.boot.health.contributor.Status;
 
 /**
  * Down if no lock can be taken: without a majority of the instances, or while the database or Redis does not answer. Out of service while the vote of this instance
@@ -29,17 +14,7 @@ import org.springframework.boot.health.contributor.Status;
  */
 public final class CoordinationHealthIndicator extends AbstractHealthIndicator {
 
-    private static final Resource PROBE = Resource.named("coordination-health");
-    private static final int MAX_REASONS = 3;
-
-    private final CoordinationNode node;
-    private final DistributedLockManager locks;
-
-    private final @Nullable ThreadedLeaseStore store;
-    private final @Nullable PeerStatus peers;
-    private final @Nullable OperationsView operations;
-    private final @Nullable MessagesView messages;
-    private final @Nullable InstanceCoordinator coordinator;
+    private final HealthCheck check;
 
     public CoordinationHealthIndicator(
             CoordinationNode node,
@@ -49,126 +24,17 @@ public final class CoordinationHealthIndicator extends AbstractHealthIndicator {
             @Nullable OperationsView operations,
             @Nullable MessagesView messages,
             @Nullable InstanceCoordinator coordinator) {
-        super("The state of coordination could not be read");
-        this.node = node;
-        this.locks = locks;
-        this.store = store;
-        this.peers = peers;
-        this.operations = operations;
-        this.messages = messages;
-        this.coordinator = coordinator;
+        this(new HealthCheck(node, locks, store, peers, operations, messages, coordinator));
+    }
+
+    public CoordinationHealthIndicator(HealthCheck check) {
+        super(HealthCheck.FAILED);
+        this.check = check;
     }
 
     @Override
     protected void doHealthCheck(Health.Builder builder) {
-        LockTotals totals = LockTotals.of(locks.locks());
-        List<String> problems = new ArrayList<>();
-        builder.up()
-                .withDetail("node", node.id())
-                .withDetail("scope", node.scope())
-                .withDetail("store", node.store())
-                .withDetail("held", totals.held())
-                .withDetail("waiting", totals.waiting())
-                .withDetail("atRisk", totals.atRisk());
-        if (totals.atRisk() > 0) {
-            problems.add("The last renewal of " + totals.atRisk()
-                    + " of the leases held here failed. They are lost if none succeeds in time.");
-        }
-        if (store != null) {
-            add(store, builder, problems);
-        }
-        if (operations != null) {
-            add(operations, builder, problems);
-        }
-        if (messages != null) {
-            builder.withDetail("messages", messages.inWords());
-        }
-        if (coordinator != null && !coordinator.groups().isEmpty()) {
-            Map<String, String> leaders = new TreeMap<>();
-            coordinator.groups().forEach(group -> leaders.put(group.group(), ElectionRow.leaderInWords(group)));
-            builder.withDetail("leaders", leaders);
-        }
-        if (peers != null && peers.arbitrates()) {
-            add(peers, builder, problems);
-        }
-        String apart = peers == null ? null : peers.problem();
-        if (apart != null) {
-            problems.add(apart);
-        }
-        if (peers != null) {
-            addUnreachable(peers.unreachable(), builder, problems);
-        }
-        if (!problems.isEmpty()) {
-            builder.withDetail("problems", problems);
-        }
-    }
-
-    private void add(ThreadedLeaseStore asked, Health.Builder builder, List<String> problems) {
-        String warning = asked.warning();
-        if (warning != null) {
-            problems.add(warning);
-        }
-        Throwable problem = asked.problem();
-        if (problem != null) {
-            builder.down().withDetail("storeProblem", problem.toString());
-            problems.add("The store does not answer. No lock is granted until it does, and held leases may expire.");
-            // Without this call, an idle instance would not notice that the store answers again
-            var unused = locks.acquireAsync(PROBE, LockOptions.defaults().withWaitAtMost(Duration.ZERO))
-                    .thenAccept(Lease::close);
-        }
-    }
-
-    private static void add(OperationsView operations, Health.Builder builder, List<String> problems) {
-        OperationCounts counts = operations.counts();
-        if (counts.blocked()) {
-            outOfServiceUnlessDown(builder);
-            problems.add(
-                    "Operations wait, because bodies that have timed out still run and hold all turns. /actuator/coordination names them.");
-        }
-        if (operations.failedRollbacks() > 0) {
-            problems.add(
-                    operations.failedRollbacks()
-                            + " rollbacks have failed since the start. The log of io.coordination.operation names them. Unless the operation is durable, repeat its rollback, or undo the work by hand.");
-        }
-        builder.withDetail("abandonedOperations", counts.abandoned())
-                .withDetail("failedRollbacks", operations.failedRollbacks());
-    }
-
-    private void add(PeerStatus peers, Health.Builder builder, List<String> problems) {
-        PeerState state = peers.state();
-        if (state == PeerState.RECOVERING) {
-            outOfServiceUnlessDown(builder);
-            problems.add(
-                    "This instance has just started and does not vote yet, because it may have forgotten a vote. That ends by itself.");
-        } else if (state == PeerState.SUPERSEDED) {
-            builder.down();
-            problems.add("Another process has taken the node id " + node.id()
-                    + ". Give each instance its own coordination.node-id, and restart this one.");
-        } else if (!peers.hasQuorum()) {
-            builder.down();
-            problems.add(peers.withoutQuorum());
-        }
-        builder.withDetail("state", Words.of(state))
-                .withDetail("votersUp", peers.votersUpInWords())
-                .withDetail("tokensRiseBy", peers.tokensRiseBy());
-    }
-
-    /** The status stays. All copies report one that is cut off, so a probe would otherwise restart or drain them all. */
-    private static void addUnreachable(List<Member> copies, Health.Builder builder, List<String> problems) {
-        if (copies.isEmpty()) {
-            return;
-        }
-        builder.withDetail("unreachable", copies.stream().map(Member::node).toList());
-        problems.add(copies.stream()
-                .limit(MAX_REASONS)
-                .map(copy -> copy.node() + " is registered, but cannot be reached: "
-                        + Objects.requireNonNullElse(copy.problem(), "it is silent.") + " ")
-                .collect(Collectors.joining("", "", Discovery.UNREACHABLE_ADVICE)));
-    }
-
-    private static void outOfServiceUnlessDown(Health.Builder builder) {
-        if (!Status.DOWN.equals(builder.build().getStatus())) {
-            builder.outOfService();
-        }
+        HealthCheck.Result result = check.run();
+        builder.status(result.status()).withDetails(result.details());
     }
 }

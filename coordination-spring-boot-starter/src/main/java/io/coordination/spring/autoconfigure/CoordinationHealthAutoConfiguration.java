@@ -3,12 +3,16 @@ package io.coordination.spring.autoconfigure;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.ThreadedLeaseStore;
+import io.coordination.spring.actuate.Boot3HealthIndicator;
 import io.coordination.spring.actuate.CoordinationHealthIndicator;
 import io.coordination.spring.actuate.CoordinationNode;
+import io.coordination.spring.actuate.HealthCheck;
 import io.coordination.spring.actuate.MessagesView;
 import io.coordination.spring.actuate.OperationsView;
 import io.coordination.spring.actuate.PeerStatus;
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -16,31 +20,74 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.core.type.AnnotationMetadata;
 
 /** The health of coordination. */
 @AutoConfiguration(after = CoordinationAutoConfiguration.class)
-@ConditionalOnClass({HealthIndicator.class, ConditionalOnEnabledHealthIndicator.class})
 @ConditionalOnBean(DistributedLockManager.class)
-@ConditionalOnEnabledHealthIndicator("coordination")
+@ConditionalOnMissingBean(name = CoordinationHealthAutoConfiguration.BEAN)
 public final class CoordinationHealthAutoConfiguration {
 
-    @Bean
-    @ConditionalOnMissingBean(name = "coordinationHealthIndicator")
-    CoordinationHealthIndicator coordinationHealthIndicator(
-            CoordinationNode node,
-            DistributedLockManager locks,
-            ObjectProvider<ThreadedLeaseStore> store,
-            ObjectProvider<PeerStatus> peers,
-            ObjectProvider<OperationsView> operations,
-            ObjectProvider<MessagesView> messages,
-            ObjectProvider<InstanceCoordinator> coordinators) {
-        return new CoordinationHealthIndicator(
-                node,
-                locks,
-                store.getIfUnique(),
-                peers.getIfAvailable(),
-                operations.getIfAvailable(),
-                messages.getIfAvailable(),
-                coordinators.getIfUnique());
+    static final String BEAN = "coordinationHealthIndicator";
+
+    private static HealthCheck check(BeanFactory beans) {
+        return new HealthCheck(
+                beans.getBean(CoordinationNode.class),
+                beans.getBean(DistributedLockManager.class),
+                beans.getBeanProvider(ThreadedLeaseStore.class).getIfUnique(),
+                beans.getBeanProvider(PeerStatus.class).getIfAvailable(),
+                beans.getBeanProvider(OperationsView.class).getIfAvailable(),
+                beans.getBeanProvider(MessagesView.class).getIfAvailable(),
+                beans.getBeanProvider(InstanceCoordinator.class).getIfUnique());
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass({HealthIndicator.class, ConditionalOnEnabledHealthIndicator.class})
+    @ConditionalOnEnabledHealthIndicator("coordination")
+    static final class Boot4 {
+
+        @Bean(BEAN)
+        CoordinationHealthIndicator coordinationHealthIndicator(BeanFactory beans) {
+            return new CoordinationHealthIndicator(check(beans));
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = Boot3HealthIndicator.TYPE)
+    @Conditional(Boot3.OnEnabled.class)
+    @Import(Boot3.BeanType.class)
+    static final class Boot3 {
+
+        @Bean(BEAN)
+        Object coordinationHealthIndicator(BeanFactory beans) {
+            return Boot3HealthIndicator.of(check(beans));
+        }
+
+        /** Spring Boot looks for indicators by type before they are created, and the method above cannot declare it. */
+        static final class BeanType implements ImportBeanDefinitionRegistrar {
+
+            @Override
+            public void registerBeanDefinitions(AnnotationMetadata metadata, BeanDefinitionRegistry registry) {
+                ((RootBeanDefinition) registry.getBeanDefinition(BEAN)).setTargetType(Boot3HealthIndicator.type());
+            }
+        }
+
+        static final class OnEnabled implements Condition {
+
+            @Override
+            public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+                Environment environment = context.getEnvironment();
+                boolean byDefault = environment.getProperty("management.health.defaults.enabled", boolean.class, true);
+                return environment.getProperty("management.health.coordination.enabled", boolean.class, byDefault);
+            }
+        }
     }
 }

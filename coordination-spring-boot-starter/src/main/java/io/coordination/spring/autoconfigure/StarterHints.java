@@ -1,11 +1,15 @@
 package io.coordination.spring.autoconfigure;
 
+import io.coordination.spring.actuate.Boot3HealthIndicator;
 import io.coordination.spring.job.SpringTasks;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /** Hints for native images: scripts, and classes by which the starter detects optional libraries. */
 final class StarterHints implements RuntimeHintsRegistrar {
@@ -27,8 +31,20 @@ final class StarterHints implements RuntimeHintsRegistrar {
         hints.resources().registerPattern("io/coordination/jdbc/*.sql");
         hints.resources().registerPattern("io/coordination/redis/*.lua");
         hints.resources().registerPattern("io/coordination/spring/page/page.*");
-        SpringTasks.WRAPPERS.forEach(name ->
-                hints.reflection().registerTypeIfPresent(classLoader, name, MemberCategory.ACCESS_DECLARED_FIELDS));
+        for (String name : SpringTasks.WRAPPERS) {
+            // One by one, because Spring 6 and 7 have different categories for all fields
+            ifPresent(name, classLoader, type -> ReflectionUtils.doWithLocalFields(type, hints.reflection()::registerField));
+        }
+        ifPresent(Boot3HealthIndicator.TYPE, classLoader, hints.proxies()::registerJdkProxy);
+        for (String name : Boot3HealthIndicator.REFLECTED) {
+            hints.reflection().registerTypeIfPresent(classLoader, name, MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS, MemberCategory.INVOKE_PUBLIC_METHODS);
+        }
         LIBRARIES.forEach(name -> hints.reflection().registerTypeIfPresent(classLoader, name));
+    }
+
+    private static void ifPresent(String name, @Nullable ClassLoader classLoader, Consumer<Class<?>> action) {
+        if (ClassUtils.isPresent(name, classLoader)) {
+            action.accept(ClassUtils.resolveClassName(name, classLoader));
+        }
     }
 }

@@ -1,0 +1,74 @@
+package io.coordination.spring.actuate;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The twin of {@link CoordinationHealthIndicator} for Spring Boot 3. The health types of both generations come in one Maven artifact, so the
+ * compiler can see only those of 4. This class reaches those of 3 by reflection.
+ */
+public final class Boot3HealthIndicator implements InvocationHandler {
+
+    /** The interface that the indicator implements. */
+    public static final String TYPE = "org.springframework.boot.actuate.health.HealthIndicator";
+
+    private static final String BUILDER = "org.springframework.boot.actuate.health.Health$Builder";
+
+    /** The types whose methods are called by reflection. */
+    public static final List<String> REFLECTED = List.of(TYPE, BUILDER);
+
+    private static final Logger log = LoggerFactory.getLogger(Boot3HealthIndicator.class);
+
+    private final HealthCheck check;
+    private final Class<?> builderType = resolve(BUILDER);
+
+    private Boot3HealthIndicator(HealthCheck check) {
+        this.check = check;
+    }
+
+    /** {@return the interface that the indicator implements} */
+    public static Class<?> type() {
+        return resolve(TYPE);
+    }
+
+    /** {@return an instance of {@link #type()}} */
+    public static Object of(HealthCheck check) {
+        Class<?> type = type();
+        return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new Boot3HealthIndicator(check));
+    }
+
+    private static Class<?> resolve(String name) {
+        return ClassUtils.resolveClassName(name, Boot3HealthIndicator.class.getClassLoader());
+    }
+
+    @Override
+    public Object invoke(Object proxy, Method method, @Nullable Object[] arguments) throws Throwable {
+        return switch (method.getName()) {
+            case "health" -> health();
+            case "equals" -> proxy == arguments[0];
+            case "hashCode" -> hashCode();
+            case "toString" -> toString();
+            default -> InvocationHandler.invokeDefault(proxy, method, arguments);
+        };
+    }
+
+    private Object health() throws ReflectiveOperationException {
+        Object builder = builderType.getConstructor().newInstance();
+        try {
+            HealthCheck.Result result = check.run();
+            builderType.getMethod("status", String.class).invoke(builder, result.status());
+            builderType.getMethod("withDetails", Map.class).invoke(builder, result.details());
+        } catch (RuntimeException failure) {
+            log.warn(HealthCheck.FAILED, failure);
+            builderType.getMethod("down", Throwable.class).invoke(builder, failure);
+        }
+        return builderType.getMethod("build").invoke(builder);
+    }
+}
