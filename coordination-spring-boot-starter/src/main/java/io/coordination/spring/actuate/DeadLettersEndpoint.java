@@ -63,7 +63,8 @@ public final class DeadLettersEndpoint {
      * @param limit 1 to 1,000; null for 100
      */
     @ReadOperation
-    public StoredLetters list(@Nullable String subscriber, @Nullable Integer limit) {
+    @SuppressWarnings("deprecation") // Spring Boot 3 knows an optional parameter only by Spring's @Nullable
+    public StoredLetters list(@org.springframework.lang.Nullable String subscriber, @org.springframework.lang.Nullable Integer limit) {
         int maximum = CoordinationEndpoint.rows(limit);
         return stored == null ? new StoredLetters(null, NOT_DURABLE) : stored.list(subscriber, maximum);
     }
@@ -75,7 +76,8 @@ public final class DeadLettersEndpoint {
      * @param all true instead of an id, for all dead letters of the subscriber
      */
     @DeleteOperation
-    public Discarded discard(String subscriber, @Nullable String id, @Nullable Boolean all, SecurityContext security) {
+    @SuppressWarnings("deprecation") // Spring Boot 3 knows an optional parameter only by Spring's @Nullable
+    public Discarded discard(String subscriber, @org.springframework.lang.Nullable String id, @org.springframework.lang.Nullable Boolean all, SecurityContext security) {
         if (Boolean.TRUE.equals(all) == (id != null)) {
             String reason = "The request must have either the parameter id or all=true.";
             throw new InvalidEndpointRequestException(reason, reason);
@@ -90,7 +92,8 @@ public final class DeadLettersEndpoint {
      * @return how many letters were passed on. Section "messages" of the coordination endpoint shows whether they are handled.
      */
     @WriteOperation
-    public GivenAgain giveAgain(String subscriber, @Nullable String message, SecurityContext security) {
+    @SuppressWarnings("deprecation") // Spring Boot 3 knows an optional parameter only by Spring's @Nullable
+    public GivenAgain giveAgain(String subscriber, @org.springframework.lang.Nullable String message, SecurityContext security) {
         List<DeadLetter> kept = stored == null ? letters.letters() : letters.inMemory();
         List<DeadLetter> wanted = kept.stream()
                 .filter(letter -> letter.subscriber().equals(subscriber))

@@ -55,7 +55,8 @@ public final class LockReleaseEndpoint {
             String outcome) {}
 
     @WriteOperation
-    public Released release(String name, @Nullable String key, SecurityContext security) {
+    @SuppressWarnings("deprecation") // Spring Boot 3 knows an optional parameter only by Spring's @Nullable
+    public Released release(String name, @org.springframework.lang.Nullable String key, SecurityContext security) {
         Resource resource = resource(name, key);
         LeaseLoss loss = locks.revoke(resource).orElse(null);
         if (loss == null) {

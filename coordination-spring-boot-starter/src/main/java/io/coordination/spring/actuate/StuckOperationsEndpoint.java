@@ -64,7 +64,8 @@ public final class StuckOperationsEndpoint {
 
     /** @param limit 1 to 1,000; null for 100 */
     @ReadOperation
-    public StuckOperations list(@Nullable Integer limit) {
+    @SuppressWarnings("deprecation") // Spring Boot 3 knows an optional parameter only by Spring's @Nullable
+    public StuckOperations list(@org.springframework.lang.Nullable Integer limit) {
         int maximum = CoordinationEndpoint.rows(limit);
         if (!operations.isInUse()) {
             return new StuckOperations(null, NOT_IN_USE);
