@@ -77,6 +77,7 @@ class ArchitectureTests {
             io.coordination.redis.RedisRegistry
             io.coordination.redis.RedisStateStore
             io.coordination.redis.RedisWakeUps
+            io.coordination.spring.actuate.Boot3HealthIndicator
             io.coordination.spring.actuate.ConnectionRow
             io.coordination.spring.actuate.CoordinationEndpoint
             io.coordination.spring.actuate.CoordinationHealthIndicator
@@ -87,6 +88,7 @@ class ArchitectureTests {
             io.coordination.spring.actuate.DurableReport
             io.coordination.spring.actuate.DurableView
             io.coordination.spring.actuate.ElectionRow
+            io.coordination.spring.actuate.HealthCheck
             io.coordination.spring.actuate.JobsReport
             io.coordination.spring.actuate.JobsView
             io.coordination.spring.actuate.JournalReport
