@@ -14,6 +14,10 @@ import org.springframework.util.ClassUtils;
 /** Reads how a pool of HikariCP opens its connections. A class of its own, as HikariCP is optional. */
 final class HikariRecipe {
 
+    /** Since HikariCP 7. */
+    private static final boolean HAS_PROVIDERS =
+            ClassUtils.isPresent("com.zaxxer.hikari.HikariCredentialsProvider", HikariRecipe.class.getClassLoader());
+
     private HikariRecipe() {}
 
     /** Returns null for a pool that gets its connections through JNDI. */
@@ -51,7 +55,7 @@ final class HikariRecipe {
 
     /** Credentials that rotate come from a provider, a setter, or a subclass that overrides one of the getters. */
     private static Credentials credentials(HikariConfig pool) {
-        HikariCredentialsProvider provider = pool.getCredentialsProvider();
+        HikariCredentialsProvider provider = HAS_PROVIDERS ? pool.getCredentialsProvider() : null;
         if (provider != null) {
             return provider.getCredentials();
         }

@@ -17,6 +17,7 @@ import org.springframework.data.redis.connection.RedisSentinelConfiguration;
 import org.springframework.data.redis.connection.jedis.JedisClientConfiguration;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Response;
@@ -90,7 +91,7 @@ final class JedisAccess {
             Map<Invocation, Response<Object>> responses = new HashMap<>();
             try (RedisConnection connection = factory.getConnection()) {
                 if (connection.getNativeConnection() instanceof UnifiedJedis cluster) {
-                    try (AbstractPipeline pipeline = cluster.pipelined()) {
+                    try (AbstractPipeline pipeline = pipelineOf(cluster)) {
                         invocations.forEach(each -> responses.put(
                                 each, pipeline.evalsha(script.text().getSha1(), each.keys(), each.arguments())));
                     }
@@ -107,6 +108,11 @@ final class JedisAccess {
                 }
             });
             return answers;
+        }
+
+        /** By reflection, because the declared return type has changed with Jedis 7. */
+        private static AbstractPipeline pipelineOf(UnifiedJedis cluster) {
+            return (AbstractPipeline) Objects.requireNonNull(ReflectionUtils.invokeMethod(ClassUtils.getMethod(UnifiedJedis.class, "pipelined"), cluster));
         }
 
         static void disconnect(RedisConnection connection) {

@@ -5,6 +5,7 @@ import io.coordination.spring.job.SpringTasks;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
@@ -15,12 +16,15 @@ import org.springframework.util.ReflectionUtils;
 final class StarterHints implements RuntimeHintsRegistrar {
 
     private static final List<String> LIBRARIES = List.of(
+            "com.zaxxer.hikari.HikariCredentialsProvider",
             "com.zaxxer.hikari.HikariDataSource",
             "io.lettuce.core.RedisClient",
+            "jakarta.persistence.FindOption",
             "net.javacrumbs.shedlock.core.LockProvider",
             "org.hibernate.Session",
             "org.postgresql.PGConnection",
             "org.springframework.integration.support.locks.DistributedLock",
+            "org.springframework.integration.support.locks.LockRegistry",
             "org.springframework.jdbc.core.JdbcTemplate",
             "org.springframework.transaction.TransactionExecution",
             "reactor.core.publisher.Mono",
@@ -39,6 +43,7 @@ final class StarterHints implements RuntimeHintsRegistrar {
         for (String name : Boot3HealthIndicator.REFLECTED) {
             hints.reflection().registerTypeIfPresent(classLoader, name, MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS, MemberCategory.INVOKE_PUBLIC_METHODS);
         }
+        hints.reflection().registerTypeIfPresent(classLoader, "redis.clients.jedis.UnifiedJedis", type -> type.withMethod("pipelined", List.of(), ExecutableMode.INVOKE));
         LIBRARIES.forEach(name -> hints.reflection().registerTypeIfPresent(classLoader, name));
     }
 
