@@ -90,7 +90,7 @@ final class Attributes {
     /** Classes behind a converter or in a JSON column often lack {@code equals}. */
     @SuppressWarnings("unchecked")
     private static <T> Object stored(BasicType<T> type, Object value) {
-        return type.getValueConverter() == null && type.getJdbcType().isJson()
+        return type.getValueConverter() == null && HibernateVersions.isJson(type.getJdbcType())
                 ? type.getJavaTypeDescriptor().toString((T) value)
                 : type.convertToRelationalValue(value);
     }

@@ -41,7 +41,7 @@ final class CurrentRows implements AutoCloseable {
         Filter filter = copies.enableFilter(original.getName());
         for (String name :
                 copies.getFactory().getFilterDefinition(original.getName()).getParameterNames()) {
-            Object value = original.getParameterValue(name);
+            Object value = HibernateVersions.parameter(original, name);
             if (value instanceof Collection<?> values) {
                 filter.setParameterList(name, values);
             } else if (value != null) {
@@ -52,7 +52,8 @@ final class CurrentRows implements AutoCloseable {
 
     /** Tells the entities and their collections how they differ from the database. Changes nothing in their session. */
     void compare(List<LoadedEntity> ofOneType) {
-        List<?> found = copies.findMultiple(
+        List<?> found = HibernateVersions.load(
+                copies,
                 ofOneType.get(0).persister().getMappedClass(),
                 ofOneType.stream().map(LoadedEntity::id).toList());
         Map<String, List<Pair>> byRole = new LinkedHashMap<>();

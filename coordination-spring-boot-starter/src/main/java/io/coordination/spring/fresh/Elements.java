@@ -1,6 +1,5 @@
 package io.coordination.spring.fresh;
 
-import jakarta.persistence.CacheRetrieveMode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -116,7 +115,7 @@ final class Elements {
                         session.getPersistenceContextInternal().getEntity(session.generateEntityKey(id, type)) == null)
                 .toList();
         if (!ids.isEmpty()) {
-            session.findMultiple(type.getMappedClass(), ids, CacheRetrieveMode.BYPASS);
+            HibernateVersions.load(session, type.getMappedClass(), ids);
         }
     }
 }

@@ -1,0 +1,40 @@
+package io.coordination.spring.fresh;
+
+import jakarta.persistence.CacheRetrieveMode;
+import java.util.List;
+import org.hibernate.CacheMode;
+import org.hibernate.Filter;
+import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.internal.FilterImpl;
+import org.hibernate.type.SqlTypes;
+import org.hibernate.type.descriptor.jdbc.JdbcType;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
+
+/** The calls that differ between Hibernate 6.6, which Spring Boot 3.5 has, and Hibernate 7. */
+final class HibernateVersions {
+
+    /** Hibernate 7 came with Jakarta Persistence 3.2, which added this type. */
+    private static final boolean IS_6 =
+            !ClassUtils.isPresent("jakarta.persistence.FindOption", HibernateVersions.class.getClassLoader());
+
+    private HibernateVersions() {}
+
+    /** Returns the entities in the order of the ids, with null for a missing row. Does not read the second-level cache. */
+    @SuppressWarnings("removal") // Called only in version 6
+    static List<?> load(SessionImplementor session, Class<?> type, List<?> ids) {
+        return IS_6
+                ? session.byMultipleIds(type)
+                        .with(CacheMode.fromJpaModes(CacheRetrieveMode.BYPASS, session.getCacheStoreMode()))
+                        .multiLoad(ids)
+                : session.findMultiple(type, ids, CacheRetrieveMode.BYPASS);
+    }
+
+    static @Nullable Object parameter(Filter filter, String name) {
+        return IS_6 ? ((FilterImpl) filter).getParameter(name) : filter.getParameterValue(name);
+    }
+
+    static boolean isJson(JdbcType type) {
+        return IS_6 ? type.getDefaultSqlTypeCode() == SqlTypes.JSON : type.isJson();
+    }
+}
