@@ -2,22 +2,8 @@ package io.coordination.spring.adapter;
 
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
-import io.coordination.lock.LeaseLoss;
-import io.coordination.lock.LeaseLostException;
-import io.coordination.lock.LockOptions;
-import io.coordination.lock.Resource;
-import io.coordination.spring.method.NumberText;
-import java.lang.ref.WeakReference;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ConcurrentModificationException;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.WeakHashMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.integration.support.locks.DistributedLock;
 import org.springframework.integration.support.locks.ExpirableLockRegistry;
@@ -27,34 +13,20 @@ import org.springframework.scheduling.TaskScheduler;
 /**
  * Keeps the locks of Spring Integration as leases. As in its own distributed registries, a lock belongs to a thread, is reentrant, and has
  * no conditions. The time to live is the maximum hold; it begins anew with each entry and renewal. Safe for any thread.
+ *
+ * <p>Needs Spring Integration 7. With version 6, use {@link LeaseLockRegistry}.
  */
 public class CoordinationLockRegistry
         implements ExpirableLockRegistry<DistributedLock>, RenewableLockRegistry<DistributedLock> {
-    private record Owner(Resource resource, Thread thread) {}
-
-    /**
-     * @param isRefused whether the thread was told of a loss when it entered again. It may still unlock, but need not: {@code
-     *     LockRegistryLeaderInitiator} does not.
-     */
-    private record Held(Lease lease, int entries, boolean isRefused) {}
-
-    private final Supplier<DistributedLockManager> locks;
-    private final String name;
-    private final Map<Owner, Held> held = new ConcurrentHashMap<>();
-
-    /** The locks that callers still refer to. Guarded by itself. */
-    private final Map<DistributedLock, WeakReference<DistributedLock>> obtained = new WeakHashMap<>();
-
-    private volatile boolean renewsItself;
+    private final LeaseLockRegistry registry;
 
     /** @param name of the locks in settings and meters; registries with the same one share their locks */
     public CoordinationLockRegistry(DistributedLockManager locks, String name) {
-        this(name, () -> locks);
+        this(new LeaseLockRegistry(locks, name));
     }
 
-    CoordinationLockRegistry(String name, Supplier<DistributedLockManager> locks) {
-        this.locks = locks;
-        this.name = Resource.named(name).name();
+    CoordinationLockRegistry(LeaseLockRegistry registry) {
+        this.registry = registry;
     }
 
     /**
@@ -64,168 +36,60 @@ public class CoordinationLockRegistry
      */
     @Override
     public DistributedLock obtain(Object key) {
-        DistributedLock lock = newLock(key);
-        synchronized (obtained) {
-            WeakReference<DistributedLock> known = obtained.get(lock);
-            DistributedLock same = known == null ? null : known.get();
-            if (same != null) {
-                return same;
-            }
-            obtained.put(lock, new WeakReference<>(lock));
-            return lock;
-        }
-    }
-
-    /** Locks of the same key are equal. */
-    DistributedLock newLock(Object key) {
-        return new LeasedLock(this, resource(key));
+        return (DistributedLock) registry.intern(new WithTimeToLive(registry.newLock(key)));
     }
 
     /** {@return the lease with which the calling thread holds a key} It has the fencing token. */
     public Optional<Lease> lease(Object key) {
-        return Optional.ofNullable(held.get(new Owner(resource(key), Thread.currentThread())))
-                .filter(found -> !found.isRefused)
-                .map(Held::lease);
+        return registry.lease(key);
     }
 
     @Override
     public void renewLock(Object key) {
-        renew(resource(key), null);
+        registry.renewLock(key);
     }
 
     @Override
     public void renewLock(Object key, Duration ttl) {
-        renew(resource(key), ttl);
+        registry.renewLock(key, ttl);
     }
 
     /** Locks have no time to live from now on. The scheduler is not needed: leases renew themselves. */
     @Override
     public void setRenewalTaskScheduler(TaskScheduler scheduler) {
-        renewsItself = true;
+        registry.setRenewalTaskScheduler(scheduler);
     }
 
     /** Has nothing to do: only locks that are held or referred to take memory. */
     @Override
-    public void expireUnusedOlderThan(long age) {}
-
-    private Resource resource(Object key) {
-        if (!(key instanceof CharSequence || key instanceof UUID || key instanceof Number || key instanceof Enum)) {
-            throw new IllegalArgumentException("The key of a lock in \"" + name + "\" is a "
-                    + key.getClass().getName()
-                    + ", whose text may differ between instances. Use a text, a UUID or a number.");
-        }
-        String ofNumber = key instanceof Number number ? NumberText.of(number) : null;
-        String text = key instanceof Enum<?> constant
-                ? constant.name()
-                : Objects.requireNonNullElse(ofNumber, key.toString());
-        try {
-            return Resource.of(name, text);
-        } catch (IllegalArgumentException tooLongOrUnprintable) {
-            return Resource.of(
-                    name,
-                    UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8))
-                            .toString());
-        }
+    public void expireUnusedOlderThan(long age) {
+        registry.expireUnusedOlderThan(age);
     }
 
-    private Duration maximumHold(Resource resource, @Nullable Duration ttl) {
-        return renewsItself
-                ? LockOptions.LONGEST
-                : ttl == null ? locks.get().optionsFor(resource).maximumHold() : bounded(ttl);
-    }
-
-    private static Duration bounded(Duration time) {
-        return time.isNegative() ? Duration.ZERO : time.compareTo(LockOptions.LONGEST) > 0 ? LockOptions.LONGEST : time;
-    }
-
-    /** After the time to live, a thread that enters again takes the lock anew. After any other loss it is refused. */
-    private boolean enter(Resource resource, Duration wait, @Nullable Duration ttl) throws InterruptedException {
-        if (Thread.interrupted()) {
-            throw new InterruptedException();
-        }
-        Owner owner = new Owner(resource, Thread.currentThread());
-        Held before = held.get(owner);
-        if (before == null || before.isRefused) {
-            return acquire(owner, wait, ttl, 1);
-        }
-        try {
-            before.lease.holdFor(Duration.ZERO, maximumHold(resource, ttl));
-        } catch (LeaseLostException lost) {
-            boolean isTakenAnew = lost.loss().reason() == LeaseLoss.Reason.MAXIMUM_HOLD
-                    && acquire(owner, wait, ttl, before.entries + 1);
-            if (!isTakenAnew) {
-                held.put(owner, new Held(before.lease, before.entries, true));
-            }
-            return isTakenAnew;
-        }
-        held.put(owner, new Held(before.lease, before.entries + 1, false));
-        return true;
-    }
-
-    private boolean acquire(Owner owner, Duration wait, @Nullable Duration ttl, int entries)
-            throws InterruptedException {
-        LockOptions options = locks.get()
-                .optionsFor(owner.resource)
-                .withWaitAtMost(bounded(wait))
-                .withMaximumHold(maximumHold(owner.resource, ttl))
-                .withRenew(true);
-        // A call without a timeout cannot return false, so a deadlock must end it with its exception
-        Optional<Lease> lease = wait.equals(LockOptions.LONGEST)
-                ? Optional.of(locks.get().acquire(owner.resource, options))
-                : locks.get().tryAcquire(owner.resource, options);
-        lease.ifPresent(taken -> held.put(owner, new Held(taken, entries, false)));
-        return lease.isPresent();
-    }
-
-    private void renew(Resource resource, @Nullable Duration ttl) {
-        Owner owner = new Owner(resource, Thread.currentThread());
-        try {
-            heldBy(owner).lease.holdFor(Duration.ZERO, maximumHold(resource, ttl));
-        } catch (LeaseLostException lost) {
-            throw new IllegalStateException(lost.getMessage(), lost);
-        }
-    }
-
-    private void leave(Resource resource) {
-        Owner owner = new Owner(resource, Thread.currentThread());
-        Held before = heldBy(owner);
-        if (before.entries > 1) {
-            held.put(owner, new Held(before.lease, before.entries - 1, before.isRefused));
-            return;
-        }
-        held.remove(owner);
-        try {
-            before.lease.ensureHeld();
-        } catch (LeaseLostException lost) {
-            throw new ConcurrentModificationException(lost.getMessage(), lost);
-        } finally {
-            before.lease.closeAndWait();
-        }
-    }
-
-    private Held heldBy(Owner owner) {
-        Held found = held.get(owner);
-        if (found == null) {
-            throw new IllegalMonitorStateException(
-                    "This thread does not own the lock " + owner.resource + ". Use the thread that has locked it.");
-        }
-        return found;
-    }
-
-    private record LeasedLock(CoordinationLockRegistry registry, Resource resource) implements TimedLock {
+    private record WithTimeToLive(TimedLock plain) implements TimedLock, DistributedLock {
         @Override
         public boolean enter(Duration wait, @Nullable Duration ttl) throws InterruptedException {
-            return registry.enter(resource, wait, ttl);
+            return plain.enter(wait, ttl);
+        }
+
+        @Override
+        public void lock(Duration ttl) {
+            enterUninterruptibly(ttl);
+        }
+
+        @Override
+        public boolean tryLock(Duration wait, Duration ttl) throws InterruptedException {
+            return enter(wait, ttl);
         }
 
         @Override
         public void unlock() {
-            registry.leave(resource);
+            plain.unlock();
         }
 
         @Override
         public String toString() {
-            return resource.toString();
+            return plain.toString();
         }
     }
 }

@@ -13,7 +13,7 @@ public final class SideBySide implements BeanPostProcessor {
     private static final boolean HAS_SHEDLOCK =
             ClassUtils.isPresent("net.javacrumbs.shedlock.core.LockProvider", SideBySide.class.getClassLoader());
     private static final boolean HAS_INTEGRATION = ClassUtils.isPresent(
-            "org.springframework.integration.support.locks.DistributedLock", SideBySide.class.getClassLoader());
+            "org.springframework.integration.support.locks.LockRegistry", SideBySide.class.getClassLoader());
 
     private final Supplier<DistributedLockManager> locks;
 
@@ -28,7 +28,7 @@ public final class SideBySide implements BeanPostProcessor {
         both = HAS_INTEGRATION ? SideBySideRegistry.beside(both, name, locks) : both;
         if (!both.getClass().equals(bean.getClass())) {
             log.info(
-                    "The bean \"{}\" takes a lease with each lock. When all instances do so, replace it by a CoordinationLockProvider, or by a CoordinationLockRegistry of this name.",
+                    "The bean \"{}\" takes a lease with each lock. When all instances do so, replace it by a CoordinationLockProvider, or by a CoordinationLockRegistry of this name (LeaseLockRegistry with Spring Integration 6).",
                     name);
         }
         return both;

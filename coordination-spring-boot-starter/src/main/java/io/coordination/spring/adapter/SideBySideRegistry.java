@@ -14,26 +14,36 @@ import org.springframework.integration.support.locks.LockRegistry;
 import org.springframework.integration.support.locks.PassThruLockRegistry;
 import org.springframework.integration.support.locks.RenewableLockRegistry;
 import org.springframework.scheduling.TaskScheduler;
+import org.springframework.util.ClassUtils;
 
 /** Takes the lease, and then the lock of the former registry. */
-final class SideBySideRegistry extends CoordinationLockRegistry {
-    private final LockRegistry<?> former;
+@SuppressWarnings({"rawtypes", "unchecked"}) // Spring Integration 6 has no type parameters
+final class SideBySideRegistry extends LeaseLockRegistry {
+    private static final boolean IS_VERSION_7 = ClassUtils.isPresent(
+            "org.springframework.integration.support.locks.DistributedLock", SideBySideRegistry.class.getClassLoader());
 
-    private SideBySideRegistry(String name, Supplier<DistributedLockManager> locks, LockRegistry<?> former) {
+    private final LockRegistry former;
+
+    private SideBySideRegistry(String name, Supplier<DistributedLockManager> locks, LockRegistry former) {
         super(name, locks);
         this.former = former;
     }
 
     /** Returns the bean if it is no distributed registry of another kind. */
     static Object beside(Object bean, String name, Supplier<DistributedLockManager> locks) {
-        boolean stays = bean instanceof CoordinationLockRegistry
+        boolean stays = bean instanceof LeaseLockRegistry
+                || (IS_VERSION_7 && bean instanceof CoordinationLockRegistry)
                 || bean instanceof DefaultLockRegistry
                 || bean instanceof PassThruLockRegistry;
-        return !stays && bean instanceof LockRegistry<?> former ? new SideBySideRegistry(name, locks, former) : bean;
+        if (stays || !(bean instanceof LockRegistry former)) {
+            return bean;
+        }
+        SideBySideRegistry both = new SideBySideRegistry(name, locks, former);
+        return IS_VERSION_7 ? new CoordinationLockRegistry(both) : both;
     }
 
     @Override
-    DistributedLock newLock(Object key) {
+    TimedLock newLock(Object key) {
         return new Both(super.newLock(key), former.obtain(key));
     }
 
@@ -68,11 +78,11 @@ final class SideBySideRegistry extends CoordinationLockRegistry {
     }
 
     /** The lease has no time to live, as the former registry may renew its lock by itself. */
-    private record Both(DistributedLock lease, Lock former) implements TimedLock {
+    private record Both(TimedLock lease, Lock former) implements TimedLock {
         @Override
         public boolean enter(Duration wait, @Nullable Duration ttl) throws InterruptedException {
             long start = System.nanoTime();
-            if (!lease.tryLock(wait, LockOptions.LONGEST)) {
+            if (!lease.enter(wait, LockOptions.LONGEST)) {
                 return false;
             }
             boolean hasBoth = false;

@@ -5,22 +5,21 @@ import java.time.Duration;
 import java.util.ConcurrentModificationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
-import org.springframework.integration.support.locks.DistributedLock;
 
 /** All ways to take a lock of Spring Integration, by way of one. */
-interface TimedLock extends DistributedLock {
+interface TimedLock extends Lock {
     /** @param ttl null for that of the registry */
     boolean enter(Duration wait, @Nullable Duration ttl) throws InterruptedException;
 
-    @Override
-    default void lock() {
-        require(Uninterruptible.get(() -> enter(LockOptions.LONGEST, null)));
+    default void enterUninterruptibly(@Nullable Duration ttl) {
+        require(Uninterruptible.get(() -> enter(LockOptions.LONGEST, ttl)));
     }
 
     @Override
-    default void lock(Duration ttl) {
-        require(Uninterruptible.get(() -> enter(LockOptions.LONGEST, ttl)));
+    default void lock() {
+        enterUninterruptibly(null);
     }
 
     @Override
@@ -36,11 +35,6 @@ interface TimedLock extends DistributedLock {
     @Override
     default boolean tryLock(long wait, TimeUnit unit) throws InterruptedException {
         return enter(Duration.ofNanos(unit.toNanos(wait)), null);
-    }
-
-    @Override
-    default boolean tryLock(Duration wait, Duration ttl) throws InterruptedException {
-        return enter(wait, ttl);
     }
 
     @Override

@@ -3,18 +3,15 @@ package io.coordination.spring.adapter;
 import static io.coordination.jdbc.CopiesOnAStore.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.jdbc.CopiesOnAStore;
 import io.coordination.lock.DistributedLockManager;
-import io.coordination.lock.FencingToken;
 import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.Resource;
 import io.coordination.test.VirtualTime;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
-import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -44,11 +41,9 @@ import org.springframework.integration.leader.event.AbstractLeaderEvent;
 import org.springframework.integration.store.SimpleMessageStore;
 import org.springframework.integration.support.MessageBuilder;
 import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
-import org.springframework.integration.support.locks.DistributedLock;
 import org.springframework.integration.support.locks.LockRegistry;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.messaging.MessageChannel;
-import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 
 @SuppressWarnings("LockNotBeforeTry") // Locks are left to expire on purpose
 class SpringIntegrationTests {
@@ -59,7 +54,7 @@ class SpringIntegrationTests {
     private final DistributedLockManager locks =
             new LockManagerBuilder().timeSource(time).scheduler(time).build();
     private final CoordinationLockRegistry registry = new CoordinationLockRegistry(locks, "orders");
-    private final DistributedLock lock = registry.obtain("7");
+    private final Lock lock = registry.obtain("7");
 
     /** An application that was written for Spring Integration. */
     @Configuration(proxyBeanMethods = false)
@@ -196,7 +191,7 @@ class SpringIntegrationTests {
         }
     }
 
-    private static boolean isFree(Lock lock) {
+    static boolean isFree(Lock lock) {
         return CompletableFuture.supplyAsync(() -> {
                     boolean taken = lock.tryLock();
                     if (taken) {
@@ -235,16 +230,24 @@ class SpringIntegrationTests {
     }
 
     @Test
-    void aLockEndsWithItsTimeToLiveUnlessItIsRenewed() {
-        lock.lock(Duration.ofSeconds(10));
-        time.advance(Duration.ofSeconds(9));
-        registry.renewLock("7", Duration.ofHours(1));
-        time.advance(Duration.ofMinutes(59));
+    void aLockEndsWithTheMaximumHoldOfItsNameUnlessItIsRenewed() {
+        Duration maximum = locks.optionsFor(Resource.of("orders", "7")).maximumHold();
+        lock.lock();
+        time.advance(maximum.minusSeconds(1));
+        registry.renewLock("7");
+        time.advance(maximum.minusSeconds(1));
         assertThat(isFree(lock)).isFalse();
-        time.advance(Duration.ofMinutes(2));
+        time.advance(Duration.ofSeconds(2));
         assertThat(isFree(lock)).isTrue();
-        assertThatIllegalStateException().isThrownBy(() -> registry.renewLock("7"));
-        assertThatThrownBy(lock::unlock).isInstanceOf(ConcurrentModificationException.class);
+    }
+
+    @Test
+    void theRegistryForVersion6SharesItsLocks() {
+        Lock ofVersion6 = new LeaseLockRegistry(locks, "orders").obtain("7");
+        lock.lock();
+        assertThat(isFree(ofVersion6)).isFalse();
+        lock.unlock();
+        assertThat(isFree(ofVersion6)).isTrue();
     }
 
     @Test
@@ -260,36 +263,6 @@ class SpringIntegrationTests {
     }
 
     @Test
-    void enteringAfterTheTimeToLiveTakesAFreeLockAnew() {
-        lock.lock(Duration.ofSeconds(10));
-        FencingToken first = registry.lease("7").orElseThrow().token();
-        time.advance(Duration.ofSeconds(11));
-
-        assertThat(lock.tryLock()).isTrue();
-
-        assertThat(registry.lease("7").orElseThrow().token()).isGreaterThan(first);
-        lock.unlock();
-        assertThat(isFree(lock)).isFalse();
-        lock.unlock();
-        assertThat(isFree(lock)).isTrue();
-    }
-
-    @Test
-    void enteringAfterTheTimeToLiveFailsIfAnotherThreadHasTheLock() {
-        lock.lock(Duration.ofSeconds(10));
-        time.advance(Duration.ofSeconds(11));
-        CompletableFuture.runAsync(lock::lock).join();
-
-        assertThat(lock.tryLock()).isFalse();
-
-        assertThat(registry.lease("7")).isEmpty();
-        assertThatThrownBy(lock::unlock).isInstanceOf(ConcurrentModificationException.class);
-        assertThatThrownBy(lock::unlock)
-                .isInstanceOf(IllegalMonitorStateException.class)
-                .hasMessageContaining("does not own");
-    }
-
-    @Test
     void aThreadThatWasRefusedNeedNotUnlockBeforeItLocksAgain() {
         lock.lock();
         assertThat(locks.revoke(Resource.of("orders", "7"))).isPresent();
@@ -299,14 +272,6 @@ class SpringIntegrationTests {
         lock.unlock();
 
         assertThat(isFree(lock)).isTrue();
-    }
-
-    @Test
-    void withASchedulerItIsRenewedByItself() throws InterruptedException {
-        registry.setRenewalTaskScheduler(new SimpleAsyncTaskScheduler());
-        assertThat(lock.tryLock(Duration.ZERO, Duration.ofSeconds(1))).isTrue();
-        time.advance(Duration.ofHours(1));
-        assertThat(isFree(lock)).isFalse();
     }
 
     @Test

@@ -1,0 +1,235 @@
+package io.coordination.spring.adapter;
+
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseLoss;
+import io.coordination.lock.LeaseLostException;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import io.coordination.spring.method.NumberText;
+import java.lang.ref.WeakReference;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ConcurrentModificationException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.integration.support.locks.ExpirableLockRegistry;
+import org.springframework.integration.support.locks.RenewableLockRegistry;
+import org.springframework.scheduling.TaskScheduler;
+
+/**
+ * A {@link CoordinationLockRegistry} for Spring Integration 6, which Spring Boot 3.5 has. It behaves the same, but its locks are plain
+ * {@link Lock}s. It also works with version 7, and shares its locks with a {@code CoordinationLockRegistry} of the same name.
+ */
+@SuppressWarnings({"rawtypes", "unchecked"}) // These interfaces have no type parameter in version 6
+public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRegistry {
+    private record Owner(Resource resource, Thread thread) {}
+
+    /**
+     * @param isRefused whether the thread was told of a loss when it entered again. It may still unlock, but need not: {@code
+     *     LockRegistryLeaderInitiator} does not.
+     */
+    private record Held(Lease lease, int entries, boolean isRefused) {}
+
+    private final Supplier<DistributedLockManager> locks;
+    private final String name;
+    private final Map<Owner, Held> held = new ConcurrentHashMap<>();
+
+    /** The locks that callers still refer to. Guarded by itself. */
+    private final Map<Lock, WeakReference<Lock>> obtained = new WeakHashMap<>();
+
+    private volatile boolean renewsItself;
+
+    /** @param name of the locks in settings and meters; registries with the same one share their locks */
+    public LeaseLockRegistry(DistributedLockManager locks, String name) {
+        this(name, () -> locks);
+    }
+
+    LeaseLockRegistry(String name, Supplier<DistributedLockManager> locks) {
+        this.locks = locks;
+        this.name = Resource.named(name).name();
+    }
+
+    /**
+     * Returns the same object for the same key.
+     *
+     * @param key a text, a UUID, a number or an enum constant
+     */
+    @Override
+    public Lock obtain(Object key) {
+        return intern(newLock(key));
+    }
+
+    /** Returns an equal lock that a caller still refers to, or else this one. */
+    Lock intern(Lock lock) {
+        synchronized (obtained) {
+            WeakReference<Lock> known = obtained.get(lock);
+            Lock same = known == null ? null : known.get();
+            if (same != null) {
+                return same;
+            }
+            obtained.put(lock, new WeakReference<>(lock));
+            return lock;
+        }
+    }
+
+    /** Locks of the same key are equal. */
+    TimedLock newLock(Object key) {
+        return new LeasedLock(this, resource(key));
+    }
+
+    /** {@return the lease with which the calling thread holds a key} It has the fencing token. */
+    public Optional<Lease> lease(Object key) {
+        return Optional.ofNullable(held.get(new Owner(resource(key), Thread.currentThread())))
+                .filter(found -> !found.isRefused)
+                .map(Held::lease);
+    }
+
+    @Override
+    public void renewLock(Object key) {
+        renew(resource(key), null);
+    }
+
+    @Override
+    public void renewLock(Object key, Duration ttl) {
+        renew(resource(key), ttl);
+    }
+
+    /** Locks have no time to live from now on. The scheduler is not needed: leases renew themselves. */
+    @Override
+    public void setRenewalTaskScheduler(TaskScheduler scheduler) {
+        renewsItself = true;
+    }
+
+    /** Has nothing to do: only locks that are held or referred to take memory. */
+    @Override
+    public void expireUnusedOlderThan(long age) {}
+
+    private Resource resource(Object key) {
+        if (!(key instanceof CharSequence || key instanceof UUID || key instanceof Number || key instanceof Enum)) {
+            throw new IllegalArgumentException("The key of a lock in \"" + name + "\" is a "
+                    + key.getClass().getName()
+                    + ", whose text may differ between instances. Use a text, a UUID or a number.");
+        }
+        String ofNumber = key instanceof Number number ? NumberText.of(number) : null;
+        String text = key instanceof Enum<?> constant
+                ? constant.name()
+                : Objects.requireNonNullElse(ofNumber, key.toString());
+        try {
+            return Resource.of(name, text);
+        } catch (IllegalArgumentException tooLongOrUnprintable) {
+            return Resource.of(
+                    name,
+                    UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8))
+                            .toString());
+        }
+    }
+
+    private Duration maximumHold(Resource resource, @Nullable Duration ttl) {
+        return renewsItself
+                ? LockOptions.LONGEST
+                : ttl == null ? locks.get().optionsFor(resource).maximumHold() : bounded(ttl);
+    }
+
+    private static Duration bounded(Duration time) {
+        return time.isNegative() ? Duration.ZERO : time.compareTo(LockOptions.LONGEST) > 0 ? LockOptions.LONGEST : time;
+    }
+
+    /** After the time to live, a thread that enters again takes the lock anew. After any other loss it is refused. */
+    private boolean enter(Resource resource, Duration wait, @Nullable Duration ttl) throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        Owner owner = new Owner(resource, Thread.currentThread());
+        Held before = held.get(owner);
+        if (before == null || before.isRefused) {
+            return acquire(owner, wait, ttl, 1);
+        }
+        try {
+            before.lease.holdFor(Duration.ZERO, maximumHold(resource, ttl));
+        } catch (LeaseLostException lost) {
+            boolean isTakenAnew = lost.loss().reason() == LeaseLoss.Reason.MAXIMUM_HOLD
+                    && acquire(owner, wait, ttl, before.entries + 1);
+            if (!isTakenAnew) {
+                held.put(owner, new Held(before.lease, before.entries, true));
+            }
+            return isTakenAnew;
+        }
+        held.put(owner, new Held(before.lease, before.entries + 1, false));
+        return true;
+    }
+
+    private boolean acquire(Owner owner, Duration wait, @Nullable Duration ttl, int entries)
+            throws InterruptedException {
+        LockOptions options = locks.get()
+                .optionsFor(owner.resource)
+                .withWaitAtMost(bounded(wait))
+                .withMaximumHold(maximumHold(owner.resource, ttl))
+                .withRenew(true);
+        // A call without a timeout cannot return false, so a deadlock must end it with its exception
+        Optional<Lease> lease = wait.equals(LockOptions.LONGEST)
+                ? Optional.of(locks.get().acquire(owner.resource, options))
+                : locks.get().tryAcquire(owner.resource, options);
+        lease.ifPresent(taken -> held.put(owner, new Held(taken, entries, false)));
+        return lease.isPresent();
+    }
+
+    private void renew(Resource resource, @Nullable Duration ttl) {
+        Owner owner = new Owner(resource, Thread.currentThread());
+        try {
+            heldBy(owner).lease.holdFor(Duration.ZERO, maximumHold(resource, ttl));
+        } catch (LeaseLostException lost) {
+            throw new IllegalStateException(lost.getMessage(), lost);
+        }
+    }
+
+    private void leave(Resource resource) {
+        Owner owner = new Owner(resource, Thread.currentThread());
+        Held before = heldBy(owner);
+        if (before.entries > 1) {
+            held.put(owner, new Held(before.lease, before.entries - 1, before.isRefused));
+            return;
+        }
+        held.remove(owner);
+        try {
+            before.lease.ensureHeld();
+        } catch (LeaseLostException lost) {
+            throw new ConcurrentModificationException(lost.getMessage(), lost);
+        } finally {
+            before.lease.closeAndWait();
+        }
+    }
+
+    private Held heldBy(Owner owner) {
+        Held found = held.get(owner);
+        if (found == null) {
+            throw new IllegalMonitorStateException(
+                    "This thread does not own the lock " + owner.resource + ". Use the thread that has locked it.");
+        }
+        return found;
+    }
+
+    private record LeasedLock(LeaseLockRegistry registry, Resource resource) implements TimedLock {
+        @Override
+        public boolean enter(Duration wait, @Nullable Duration ttl) throws InterruptedException {
+            return registry.enter(resource, wait, ttl);
+        }
+
+        @Override
+        public void unlock() {
+            registry.leave(resource);
+        }
+
+        @Override
+        public String toString() {
+            return resource.toString();
+        }
+    }
+}
