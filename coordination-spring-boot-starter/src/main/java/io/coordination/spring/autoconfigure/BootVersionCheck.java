@@ -1,0 +1,57 @@
+package io.coordination.spring.autoconfigure;
+
+import io.coordination.CoordinationException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.SpringBootVersion;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** Refuses an unsupported Spring Boot before any auto-configuration is loaded. It must use only types that Spring Boot 2 has too. */
+final class BootVersionCheck implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+
+    private static final Logger log = LoggerFactory.getLogger(BootVersionCheck.class);
+
+    private static final Pattern VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\b");
+    private static final int OLDEST_MINOR_OF_3 = 5;
+    private static final int NEWEST_MINOR_OF_4 = 2;
+    private static final String SUPPORTED = "3." + OLDEST_MINOR_OF_3 + " to 4." + NEWEST_MINOR_OF_4;
+
+    @Override
+    public void initialize(ConfigurableApplicationContext context) {
+        check(SpringBootVersion.getVersion());
+    }
+
+    /** An unknown version passes, as a repackaged application may have lost it. */
+    static void check(@Nullable String version) {
+        Matcher numbers = VERSION.matcher(String.valueOf(version));
+        if (!numbers.lookingAt()) {
+            return;
+        }
+        int major = Integer.parseInt(numbers.group(1));
+        int minor = Integer.parseInt(numbers.group(2));
+        if (major != 4 && (major != 3 || minor < OLDEST_MINOR_OF_3)) {
+            throw new UnsupportedBootException("coordination-spring-boot-starter needs Spring Boot " + SUPPORTED
+                    + ", but this application runs on " + version + ", so update "
+                    + (major > 4 ? "the starter." : "Spring Boot."));
+        }
+        if (major == 4 && minor > NEWEST_MINOR_OF_4) {
+            log.info(
+                    "This release of coordination-spring-boot-starter was tested with Spring Boot {}, and the application runs on {}.",
+                    SUPPORTED,
+                    version);
+        }
+    }
+
+    static final class UnsupportedBootException extends CoordinationException {
+
+        private static final long serialVersionUID = 1L;
+
+        UnsupportedBootException(String message) {
+            super(message, null);
+        }
+    }
+}
