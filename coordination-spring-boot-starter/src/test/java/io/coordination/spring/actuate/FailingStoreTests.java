@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Configuration;
@@ -51,7 +52,7 @@ class FailingStoreTests {
 
     @Test
     void healthIsDownAlsoWhileOperationsAreBlocked(
-            @Autowired AtomicOperationExecutor operations, @Autowired CoordinationHealthIndicator health) {
+            @Autowired AtomicOperationExecutor operations, @Autowired HealthIndicator coordinationHealthIndicator) {
         CompletableFuture<String> entered = new CompletableFuture<>();
         CompletableFuture<String> go = new CompletableFuture<>();
         OperationHandle<String> stuck = operations.submit(Operation.of("stuck", context -> {
@@ -65,7 +66,7 @@ class FailingStoreTests {
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> operations.counts().blocked());
 
-            assertThat(health.health().getStatus()).isEqualTo(Status.DOWN);
+            assertThat(coordinationHealthIndicator.health().getStatus()).isEqualTo(Status.DOWN);
         } finally {
             go.complete("done");
         }

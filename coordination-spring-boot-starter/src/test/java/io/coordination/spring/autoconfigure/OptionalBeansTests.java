@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.jdbc.JdbcFencingGuard;
 import io.coordination.spring.actuate.CoordinationEndpoint;
-import io.coordination.spring.actuate.CoordinationHealthIndicator;
 import io.coordination.spring.actuate.LockHistory;
 import io.coordination.spring.actuate.OperationHistory;
 import io.coordination.spring.metrics.LockMeters;
@@ -13,6 +12,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
@@ -37,7 +38,7 @@ class OptionalBeansTests {
                         .hasSingleBean(CoordinationEndpoint.class)
                         .hasSingleBean(LockHistory.class)
                         .hasSingleBean(OperationHistory.class)
-                        .hasSingleBean(CoordinationHealthIndicator.class)
+                        .hasSingleBean(HealthIndicator.class)
                         .hasSingleBean(LockMeters.class)
                         .hasSingleBean(OperationMeters.class)
                         .hasSingleBean(JdbcFencingGuard.class));
@@ -61,6 +62,21 @@ class OptionalBeansTests {
     @Test
     void healthCanBeSwitchedOff() {
         context.withPropertyValues("management.health.coordination.enabled=false")
-                .run(started -> assertThat(started).doesNotHaveBean(CoordinationHealthIndicator.class));
+                .run(started -> assertThat(started).doesNotHaveBean(HealthIndicator.class));
+    }
+
+    @Test
+    void theSettingForThisIndicatorOverridesThatForAll() {
+        ApplicationContextRunner allOff = context.withPropertyValues("management.health.defaults.enabled=false");
+        allOff.run(started -> assertThat(started).doesNotHaveBean(HealthIndicator.class));
+        allOff.withPropertyValues("management.health.coordination.enabled=true")
+                .run(started -> assertThat(started).hasSingleBean(HealthIndicator.class));
+    }
+
+    @Test
+    void anIndicatorOfTheSameNameReplacesOurs() {
+        HealthIndicator own = () -> Health.unknown().build();
+        context.withBean("coordinationHealthIndicator", HealthIndicator.class, () -> own)
+                .run(started -> assertThat(started).getBean(HealthIndicator.class).isSameAs(own));
     }
 }

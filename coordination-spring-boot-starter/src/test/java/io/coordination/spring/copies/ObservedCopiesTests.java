@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.channel.Channel;
 import io.coordination.discovery.Registry;
 import io.coordination.jdbc.CopiesOnAStore;
-import io.coordination.spring.actuate.CoordinationHealthIndicator;
 import io.coordination.spring.page.CoordinationPageEndpoint;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -92,7 +92,7 @@ class ObservedCopiesTests {
     }
 
     private Health health() {
-        return observer.getBean(CoordinationHealthIndicator.class).health();
+        return observer.getBean("coordinationHealthIndicator", HealthIndicator.class).health();
     }
 
     /** Only those about instances. */
