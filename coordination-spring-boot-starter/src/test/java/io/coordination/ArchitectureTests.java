@@ -112,6 +112,7 @@ class ArchitectureTests {
             io.coordination.spring.actuate.StuckOperationsEndpoint
             io.coordination.spring.adapter.CoordinationLockProvider
             io.coordination.spring.adapter.CoordinationLockRegistry
+            io.coordination.spring.adapter.LeaseLockRegistry
             io.coordination.spring.adapter.ShedLockJobs
             io.coordination.spring.adapter.SideBySide
             io.coordination.spring.autoconfigure.AnnotatedMethodsAutoConfiguration
