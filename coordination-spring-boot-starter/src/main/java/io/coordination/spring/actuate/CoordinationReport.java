@@ -113,9 +113,9 @@ public record CoordinationReport(
             HolderRow holder,
             String token,
             String state,
-            Instant since,
-            Duration heldFor,
-            Duration remaining,
+            @IsoText Instant since,
+            @IsoText Duration heldFor,
+            @IsoText Duration remaining,
             int waiting) {
 
         static HeldRow of(LockStatus status) {
@@ -167,7 +167,7 @@ public record CoordinationReport(
      * @param end {@code released}, or why it was lost
      */
     public record EndedRow(
-            String name, String key, HolderRow holder, String token, Instant since, Duration heldFor, String end) {
+            String name, String key, HolderRow holder, String token, @IsoText Instant since, @IsoText Duration heldFor, String end) {
 
         static EndedRow of(EndedLease lease) {
             return new EndedRow(

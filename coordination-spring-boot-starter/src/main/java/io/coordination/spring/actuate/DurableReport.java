@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record DurableReport(
         List<ListenerRow> listeners,
         List<StoredLetterRow> deadLetters,
-        @Nullable Instant readAt,
+        @IsoText @Nullable Instant readAt,
         @Nullable String problem) {
 
     /**
@@ -35,7 +35,7 @@ public record DurableReport(
             String listener,
             boolean oncePerApplication,
             long messages,
-            Duration oldest,
+            @IsoText Duration oldest,
             long deadLetters,
             List<String> instances) {
 
@@ -69,7 +69,7 @@ public record DurableReport(
             String node,
             int attempts,
             String failure,
-            Instant at,
+            @IsoText Instant at,
             @Nullable String payload) {
 
         static StoredLetterRow of(StoredDeadLetter letter, boolean hideData) {

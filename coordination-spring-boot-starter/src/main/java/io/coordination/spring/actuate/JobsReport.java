@@ -23,7 +23,7 @@ public record JobsReport(
         int total,
         List<JobRow> jobs,
         @Nullable String warning,
-        @Nullable Instant readAt,
+        @IsoText @Nullable Instant readAt,
         @Nullable String problem) {
 
     /**
@@ -42,8 +42,8 @@ public record JobsReport(
             List<String> schedules,
             @Nullable RunRow running,
             @Nullable RunRow lastRun,
-            @Nullable Instant nextRun,
-            @Nullable Instant lastSuccess,
+            @IsoText @Nullable Instant nextRun,
+            @IsoText @Nullable Instant lastSuccess,
             int failures,
             boolean overdue,
             boolean keepsFailing,
@@ -86,12 +86,12 @@ public record JobsReport(
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record RunRow(
-            Instant tick,
+            @IsoText Instant tick,
             String cause,
             int attempt,
             String instance,
-            Instant startedAt,
-            Duration duration,
+            @IsoText Instant startedAt,
+            @IsoText Duration duration,
             String outcome,
             @Nullable String failure) {
 

@@ -20,7 +20,7 @@ public record JournalReport(
         @Nullable Now now,
         Totals totals,
         List<StuckRow> stuck,
-        @Nullable Instant readAt,
+        @IsoText @Nullable Instant readAt,
         @Nullable String problem) {
 
     /**
@@ -58,9 +58,9 @@ public record JournalReport(
             String operationId,
             List<String> steps,
             String node,
-            Instant startedAt,
+            @IsoText Instant startedAt,
             int tries,
-            @Nullable Duration nextTryIn,
+            @IsoText @Nullable Duration nextTryIn,
             String problem,
             boolean unknown) {
 

@@ -70,9 +70,9 @@ public record OperationsReport(
             @Nullable String key,
             String priority,
             String state,
-            Instant submittedAt,
-            Duration waited,
-            Duration ran,
+            @IsoText Instant submittedAt,
+            @IsoText Duration waited,
+            @IsoText Duration ran,
             List<String> waitsFor,
             @Nullable String thread) {
 
@@ -108,12 +108,12 @@ public record OperationsReport(
             String outcome,
             String body,
             int attempts,
-            Duration waited,
-            Duration ran,
+            @IsoText Duration waited,
+            @IsoText Duration ran,
             @Nullable String failure,
             List<RollbackRow> rollbacks,
             @Nullable String within,
-            Instant endedAt) {
+            @IsoText Instant endedAt) {
 
         static final int MOST_ROLLBACKS = 20;
 
@@ -148,7 +148,7 @@ public record OperationsReport(
             String id,
             String name,
             int attempts,
-            Duration took,
+            @IsoText Duration took,
             boolean timedOut,
             @Nullable String failure) {
 
@@ -171,11 +171,11 @@ public record OperationsReport(
     public record TimesRow(
             String name,
             int operations,
-            Duration meanWaited,
-            Duration mean,
-            Duration median,
-            Duration p95,
-            Duration max) {
+            @IsoText Duration meanWaited,
+            @IsoText Duration mean,
+            @IsoText Duration median,
+            @IsoText Duration p95,
+            @IsoText Duration max) {
 
         /** Operations whose body never began do not count. */
         static List<TimesRow> of(List<EndedRow> operations) {

@@ -29,8 +29,8 @@ public record StateRow(
             @Nullable String to,
             @Nullable String event,
             long version,
-            Instant at,
-            Duration took,
+            @IsoText Instant at,
+            @IsoText Duration took,
             @Nullable String cause) {
 
         static RequestRow of(TransitionRecord<?> request) {

@@ -16,15 +16,15 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.spring.actuate.MessageHistory;
 import io.coordination.spring.actuate.MessagesView;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Store;
+import io.coordination.spring.message.JsonLibrary;
 import io.coordination.spring.message.JsonPayloadCodec;
 import io.coordination.spring.message.PlainPayloadCodec;
 import java.util.Map;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
@@ -161,7 +161,7 @@ public final class CoordinationMessagesAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(JsonMapper.class)
+    @ConditionalOnJson(JsonLibrary.JACKSON_3)
     static class Json {
 
         @Bean
@@ -173,7 +173,18 @@ public final class CoordinationMessagesAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnMissingClass("tools.jackson.databind.json.JsonMapper")
+    @ConditionalOnJson(JsonLibrary.JACKSON_2)
+    static class Jackson2 {
+
+        @Bean
+        @ConditionalOnMissingBean(PayloadCodec.class)
+        PayloadCodec coordinationPayloadCodec(BeanFactory beans) {
+            return JsonLibrary.JACKSON_2.payloadCodec(beans);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnJson(JsonLibrary.NONE)
     static class Plain {
 
         @Bean

@@ -2,9 +2,11 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.channel.Channel;
 import io.coordination.lock.DistributedLockManager;
+import io.coordination.spring.message.JsonLibrary;
 import io.coordination.spring.page.CoordinationPageEndpoint;
 import io.coordination.spring.page.OpenTransactions;
 import io.coordination.spring.page.Timeline;
+import io.coordination.spring.page.UnavailablePage;
 import io.coordination.time.TimeSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -16,25 +18,27 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The page about all instances, if the application exposes it. */
 @AutoConfiguration(after = CoordinationAutoConfiguration.class)
-@ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class, JsonMapper.class})
+@ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class})
 @ConditionalOnSingleCandidate(DistributedLockManager.class)
 @ConditionalOnAvailableEndpoint(endpoint = CoordinationPageEndpoint.class, exposure = EndpointExposure.WEB)
 public final class CoordinationPageAutoConfiguration {
     @Bean
+    @ConditionalOnJson({JsonLibrary.JACKSON_3, JsonLibrary.JACKSON_2})
     static OpenTransactions coordinationOpenTransactions() {
         return new OpenTransactions();
     }
 
     @Bean
+    @ConditionalOnJson({JsonLibrary.JACKSON_3, JsonLibrary.JACKSON_2})
     Timeline coordinationTimeline(CoordinationProperties properties, TimeSource time) {
         return new Timeline(properties.page(), time);
     }
 
     @Bean
+    @ConditionalOnJson({JsonLibrary.JACKSON_3, JsonLibrary.JACKSON_2})
     @Lazy(false)
     CoordinationPageEndpoint coordinationPageEndpoint(
             CoordinationProperties properties,
@@ -43,5 +47,12 @@ public final class CoordinationPageAutoConfiguration {
             ObjectProvider<Channel> channel,
             Timeline timeline) {
         return new CoordinationPageEndpoint(own.nodeId(), properties.page(), context, channel.getIfUnique(), timeline);
+    }
+
+    @Bean
+    @Lazy(false)
+    @ConditionalOnJson(JsonLibrary.NONE)
+    UnavailablePage coordinationUnavailablePage() {
+        return new UnavailablePage();
     }
 }

@@ -10,7 +10,7 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.OperationObserver;
 import io.coordination.runtime.Workers;
-import io.coordination.spring.message.JsonValueCodec;
+import io.coordination.spring.message.JsonLibrary;
 import io.coordination.spring.method.OperationTransactionAdvisor;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -39,7 +39,6 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.util.function.SingletonSupplier;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Durable operations. An application that has none gets no table, connection or thread from it. */
 @AutoConfiguration(
@@ -72,7 +71,7 @@ public final class DurableOperationsAutoConfiguration {
                                 + " spring.datasource.url. Of several DataSource beans, mark one as @Primary."),
                 required(
                         codec,
-                        "The application must have Jackson for the arguments of durable operations. Add spring-boot-starter-jackson."),
+                        "The application must have Jackson for the arguments of durable operations. " + JsonLibrary.HOW_TO_ADD),
                 SingletonSupplier.of(executor::getObject)::obtain,
                 SingletonSupplier.of(locks::getObject)::obtain,
                 SingletonSupplier.of(() -> observers.orderedStream().toList())::obtain,
@@ -152,15 +151,14 @@ public final class DurableOperationsAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(JsonMapper.class)
+    @ConditionalOnJson({JsonLibrary.JACKSON_3, JsonLibrary.JACKSON_2})
     static class Json {
 
         @Bean
         @Lazy
         @ConditionalOnMissingBean
-        ValueCodec coordinationValueCodec(ObjectProvider<JsonMapper> mapper) {
-            return new JsonValueCodec(mapper.getIfUnique(
-                    () -> JsonMapper.builder().findAndAddModules().build()));
+        ValueCodec coordinationValueCodec(ApplicationContext context) {
+            return JsonLibrary.of(context.getClassLoader()).valueCodec(context);
         }
     }
 

@@ -1,96 +1,71 @@
 package io.coordination.spring.message;
 
 import io.coordination.journal.ValueCodec;
+import io.coordination.spring.message.Mapper.Resolved;
 import java.lang.reflect.Type;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.json.JsonWriteFeature;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.JavaType;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.SerializationContext;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.cfg.DateTimeFeature;
-import tools.jackson.databind.exc.InvalidDefinitionException;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.jsontype.TypeSerializer;
-import tools.jackson.databind.module.SimpleModule;
-import tools.jackson.databind.ser.std.StdSerializer;
 
 /** Writes the arguments and results of durable operations as a JSON array, by the rules of {@link JsonPayloadCodec}. Safe for any thread. */
-public final class JsonValueCodec implements ValueCodec {
+final class JsonValueCodec implements ValueCodec {
 
-    private final JsonMapper mapper;
+    private final Mapper mapper;
 
-    /** Writes sets in an order that is the same in all processes. */
-    private final JsonMapper sortingSets;
+    /** Writes the same in all processes, where the order of a set or the generation of Jackson would make a difference. */
+    private final Mapper fingerprints;
 
-    /** @param mapper whose modules and other settings are taken over; it is not changed */
-    public JsonValueCodec(JsonMapper mapper) {
-        this.mapper = builder(mapper).build();
-        this.sortingSets = builder(mapper)
-                .addModule(new SimpleModule("coordination-sets").addSerializer(new SortedElements()))
-                .build();
-    }
-
-    private static JsonMapper.Builder builder(JsonMapper mapper) {
-        return JsonPayloadCodec.withoutClassNames(mapper)
-                .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
-                .disable(SerializationFeature.INDENT_OUTPUT, SerializationFeature.WRAP_ROOT_VALUE)
-                .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.UNWRAP_ROOT_VALUE)
-                .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
-                .enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID);
+    JsonValueCodec(Mapper ofApplication) {
+        this.mapper = ofApplication.forJournal();
+        this.fingerprints = mapper.forFingerprints(Map.of(
+                Set.class, set -> sortedElements((Set<?>) set),
+                Enum.class, constant -> ((Enum<?>) constant).name(),
+                Locale.class, locale -> ((Locale) locale).toLanguageTag()));
     }
 
     @Override
     public void requireReadable(Type type) {
-        JavaType declared = mapper.constructType(type);
-        if (declared.isJavaLangObject()) {
+        Resolved declared = mapper.resolve(type);
+        if (declared.rawClass() == Object.class) {
             throw unreadable(declared, null);
         }
-        requireCreator(declared, new HashSet<>());
+        requireCreator(type, new HashSet<>());
     }
 
     /** Jackson reports a type that it cannot create only when it reads one. */
-    private void requireCreator(JavaType type, Set<JavaType> seen) {
-        if (type.getContentType() != null) {
-            requireCreator(type.getContentType(), seen);
+    private void requireCreator(Type declared, Set<String> seen) {
+        Resolved type = mapper.resolve(declared);
+        if (type.content() != null) {
+            requireCreator(type.content(), seen);
             return;
         }
-        try {
-            Object unused = mapper.readValue("{}", type);
-        } catch (RuntimeException failure) {
-            // Other failures are about the empty object
-            if (failure instanceof InvalidDefinitionException) {
-                throw unreadable(type, failure);
-            }
+        Exception failure = mapper.definitionFailure(declared);
+        if (failure != null) {
+            throw unreadable(type, failure);
         }
-        if (type.isRecordType() && type.getRawClass().getAnnotations().length == 0 && seen.add(type)) {
+        if (type.rawClass().isRecord() && type.rawClass().getAnnotations().length == 0 && seen.add(type.name())) {
             // An annotation may tell Jackson how to read a component
-            Arrays.stream(type.getRawClass().getRecordComponents())
+            Arrays.stream(type.rawClass().getRecordComponents())
                     .filter(component -> component.getAccessor().getAnnotations().length == 0)
-                    .map(component ->
-                            mapper.getTypeFactory().resolveMemberType(component.getGenericType(), type.getBindings()))
+                    .map(component -> type.memberType().apply(component.getGenericType()))
                     .forEach(component -> requireCreator(component, seen));
         }
     }
 
-    private static IllegalArgumentException unreadable(JavaType type, @Nullable Throwable cause) {
+    private static IllegalArgumentException unreadable(Resolved type, @Nullable Throwable cause) {
         return new IllegalArgumentException(
-                "The journal must be able to read " + type.toCanonical()
+                "The journal must be able to read " + type.name()
                         + " from JSON, without a stored class name. Declare a record, a plain value"
                         + " such as an id, or a type with @JsonTypeInfo and named subtypes.",
                 cause);
@@ -98,9 +73,9 @@ public final class JsonValueCodec implements ValueCodec {
 
     @Override
     public String write(List<? extends @Nullable Object> values, List<Type> types) {
-        String text = mapper.writeValueAsString(values);
+        String text = text(values);
         List<@Nullable Object> copies = read(text, types);
-        if (!text.equals(mapper.writeValueAsString(copies))
+        if (!text.equals(text(copies))
                 && !fingerprint(values).equals(fingerprint(copies))) {
             throw new IllegalArgumentException(
                     "The values come back with other properties than they had, as the types " + types + ".");
@@ -108,18 +83,18 @@ public final class JsonValueCodec implements ValueCodec {
         return text;
     }
 
+    private String text(List<? extends @Nullable Object> values) {
+        return new String(mapper.write(values), StandardCharsets.UTF_8);
+    }
+
     @Override
     public List<@Nullable Object> read(String text, List<Type> types) {
-        List<@Nullable Object> values = new ArrayList<>(types.size());
-        try (JsonParser parser = mapper.createParser(text)) {
-            JsonToken unused = parser.nextToken();
-            while (parser.nextToken() != JsonToken.END_ARRAY) {
-                if (values.size() == types.size()) {
-                    throw wrongNumber(types);
-                }
-                values.add(mapper.readValue(parser, mapper.constructType(types.get(values.size()))));
+        List<@Nullable Object> values = mapper.readElements(text, index -> {
+            if (index == types.size()) {
+                throw wrongNumber(types);
             }
-        }
+            return types.get(index);
+        });
         if (values.size() < types.size()) {
             throw wrongNumber(types);
         }
@@ -134,54 +109,38 @@ public final class JsonValueCodec implements ValueCodec {
     @Override
     public String fingerprint(List<? extends @Nullable Object> values) {
         try {
-            byte[] canonical = canonical(sortingSets.valueToTree(values)).getBytes(StandardCharsets.UTF_8);
+            byte[] canonical = canonicalText(values).getBytes(StandardCharsets.UTF_8);
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(canonical), 0, 16);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("Every Java platform has SHA-256.", e);
         }
     }
 
-    private static String canonical(JsonNode node) {
-        if (node.isObject()) {
-            return node.propertyStream()
-                    .filter(property -> !property.getValue().isNull())
-                    .map(property -> quoted(property.getKey()) + canonical(property.getValue()))
+    private String sortedElements(Set<?> set) {
+        return set.stream()
+                .map(element -> canonicalText(Collections.singletonList(element)))
+                .sorted()
+                .collect(Collectors.joining());
+    }
+
+    private String canonicalText(List<? extends @Nullable Object> values) {
+        return canonical(mapper.readPlain(fingerprints.write(values)));
+    }
+
+    private static String canonical(@Nullable Object json) {
+        if (json instanceof Map<?, ?> object) {
+            return object.entrySet().stream()
+                    .filter(property -> property.getValue() != null)
+                    .map(property -> canonical(property.getKey()) + canonical(property.getValue()))
                     .sorted()
                     .collect(Collectors.joining(",", "{", "}"));
         }
-        if (node.isArray()) {
-            return node.valueStream().map(JsonValueCodec::canonical).collect(Collectors.joining(",", "[", "]"));
+        if (json instanceof List<?> array) {
+            return array.stream().map(JsonValueCodec::canonical).collect(Collectors.joining(",", "[", "]"));
         }
-        if (node.isBigDecimal()) {
-            return node.decimalValue().stripTrailingZeros().toString();
+        if (json instanceof Number number) {
+            return new BigDecimal(number.toString()).stripTrailingZeros().toString();
         }
-        return node.isString()
-                ? quoted(node.stringValue())
-                : node.isNumber() ? node.numberValue().toString() : node.toString();
-    }
-
-    private static String quoted(String text) {
-        return text.length() + ":" + text;
-    }
-
-    private final class SortedElements extends StdSerializer<Set<?>> {
-
-        SortedElements() {
-            super(Set.class);
-        }
-
-        @Override
-        public void serialize(Set<?> set, JsonGenerator json, SerializationContext context) {
-            json.writeString(set.stream()
-                    .map(element -> canonical(sortingSets.valueToTree(Collections.singletonList(element))))
-                    .sorted()
-                    .collect(Collectors.joining()));
-        }
-
-        @Override
-        public void serializeWithType(
-                Set<?> set, JsonGenerator json, SerializationContext context, TypeSerializer type) {
-            serialize(set, json, context);
-        }
+        return json instanceof String text ? text.length() + ":" + text : String.valueOf(json);
     }
 }

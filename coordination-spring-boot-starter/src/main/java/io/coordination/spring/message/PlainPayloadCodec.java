@@ -54,7 +54,7 @@ public final class PlainPayloadCodec implements PayloadCodec {
     }
 
     private static IllegalArgumentException refused(String what) {
-        return new IllegalArgumentException(what + ": without a JSON mapper there are only String and byte[]. Add"
-                + " spring-boot-starter-jackson, or define a bean of type PayloadCodec.");
+        return new IllegalArgumentException(what + ": without a JSON mapper there are only String and byte[]. "
+                + JsonLibrary.HOW_TO_ADD + " Or define a bean of type PayloadCodec.");
     }
 }

@@ -14,6 +14,7 @@ import io.coordination.spring.actuate.JournalView;
 import io.coordination.spring.actuate.Operator;
 import io.coordination.spring.actuate.RunJobEndpoint;
 import io.coordination.spring.actuate.StuckOperationsEndpoint;
+import io.coordination.spring.message.JsonLibrary;
 import io.coordination.spring.page.Question.Answer;
 import io.coordination.spring.page.Snapshot.Action;
 import io.coordination.time.TimeSource;
@@ -90,6 +91,7 @@ public final class CoordinationPageEndpoint {
         ScheduledJobs jobs = beans.getBeanProvider(ScheduledJobs.class).getIfUnique();
         instances = new Instances(
                 access == Access.NONE ? null : channel,
+                JsonLibrary.of(beans.getClassLoader()).internalCodec(),
                 own,
                 jobs == null ? null : new JobsView(jobs, beans.getBean(TimeSource.class), settings.hideData()),
                 new Actions(

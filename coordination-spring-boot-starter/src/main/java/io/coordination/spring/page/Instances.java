@@ -1,6 +1,7 @@
 package io.coordination.spring.page;
 
 import io.coordination.ProcessId;
+import io.coordination.causal.PayloadCodec;
 import io.coordination.channel.Body;
 import io.coordination.channel.Channel;
 import io.coordination.channel.Destination;
@@ -15,8 +16,6 @@ import io.coordination.spring.actuate.JobsView;
 import io.coordination.spring.page.Question.Answer;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -35,21 +34,17 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Asks instances over the links, and answers them. A body is a number, an octet that is 1 for an answer, and deflated JSON. */
 final class Instances {
     private static final Logger log = SanitizingLogger.named("io.coordination.page");
     private static final Destination DESTINATION = new Destination("page");
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
     private static final int MOST_ROWS = 16;
     private static final int MOST_BYTES = 60 << 10;
     private static final int MOST_JSON = 4 << 20;
 
     private final @Nullable Channel channel;
+    private final PayloadCodec codec;
     private final SnapshotReader own;
     private final @Nullable JobsView jobs;
     private final Actions actions;
@@ -64,8 +59,9 @@ final class Instances {
     private final AtomicLong numbers = new AtomicLong();
     private final Map<Long, CompletableFuture<Optional<Answer>>> open = new ConcurrentHashMap<>();
 
-    Instances(@Nullable Channel channel, SnapshotReader own, @Nullable JobsView jobs, Actions actions) {
+    Instances(@Nullable Channel channel, PayloadCodec codec, SnapshotReader own, @Nullable JobsView jobs, Actions actions) {
         this.channel = channel;
+        this.codec = codec;
         this.own = own;
         this.jobs = jobs;
         this.actions = actions;
@@ -179,17 +175,21 @@ final class Instances {
         }
     }
 
-    private static byte[] write(Object value) {
+    private byte[] write(Object value) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        JSON.writeValue(new DeflaterOutputStream(bytes), value);
+        try (var json = new DeflaterOutputStream(bytes)) {
+            json.write(codec.write(value));
+        } catch (Exception e) {
+            throw new IllegalStateException("A message of the page cannot be written.", e);
+        }
         return bytes.toByteArray();
     }
 
-    private static <T> T read(byte[] bytes, Class<T> type) {
+    private <T> T read(byte[] bytes, Class<T> type) {
         try (var json = new InflaterInputStream(new ByteArrayInputStream(bytes))) {
-            return JSON.readValue(json.readNBytes(MOST_JSON), type);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            return type.cast(codec.read(json.readNBytes(MOST_JSON), type));
+        } catch (Exception e) {
+            throw new IllegalArgumentException("A message of the page cannot be read.", e);
         }
     }
 }

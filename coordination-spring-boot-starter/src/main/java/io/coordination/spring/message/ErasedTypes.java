@@ -1,0 +1,52 @@
+package io.coordination.spring.message;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.lang.reflect.Field;
+import java.lang.reflect.GenericArrayType;
+import java.lang.reflect.Member;
+import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
+import java.lang.reflect.WildcardType;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rules for the type ids that Jackson omits in generic payloads. Jackson writes an id if the declared type of a value has {@code @JsonTypeInfo}. The publisher of an
+ * {@code Envelope<Payment>} has only the erased type, but the listener needs the id. So a value whose declared type is erased gets the id of its own class.
+ */
+final class ErasedTypes {
+
+    private ErasedTypes() {}
+
+    static boolean isErased(@Nullable Member property) {
+        return property instanceof Method getter
+                ? hasVariable(getter.getGenericReturnType())
+                : property instanceof Field field && hasVariable(field.getGenericType());
+    }
+
+    private static boolean hasVariable(Type type) {
+        if (type instanceof ParameterizedType generic) {
+            return Arrays.stream(generic.getActualTypeArguments()).anyMatch(ErasedTypes::hasVariable);
+        }
+        if (type instanceof WildcardType wildcard) {
+            return hasVariable(wildcard.getUpperBounds()[0]);
+        }
+        if (type instanceof GenericArrayType array) {
+            return hasVariable(array.getGenericComponentType());
+        }
+        return type instanceof TypeVariable;
+    }
+
+    /** Listeners refuse class names. Without one they can still read the value as its {@code defaultImpl}. */
+    static boolean isClassName(JsonTypeInfo.Id kind) {
+        return kind == JsonTypeInfo.Id.CLASS || kind == JsonTypeInfo.Id.MINIMAL_CLASS;
+    }
+
+    /** The method of Jackson's base class throws. A serializer that does not override it may write the id as an ordinary property. */
+    static boolean canWriteId(Object serializer, Class<?> baseClass) {
+        return Arrays.stream(serializer.getClass().getMethods())
+                .noneMatch(method -> method.getName().equals("serializeWithType") && method.getDeclaringClass() == baseClass);
+    }
+}

@@ -1,0 +1,269 @@
+package io.coordination.spring.message;
+
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.databind.AnnotationIntrospector;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.DeserializationConfig;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies.NamingBase;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
+import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.DefaultSerializerProvider;
+import io.coordination.channel.Body;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+
+/** A mapper of Jackson 2. It throws Jackson's checked exceptions within an {@code UncheckedIOException}. */
+final class Jackson2Mapper implements Mapper {
+
+    private static final ObjectReader PLAIN =
+            new ObjectMapper().readerFor(Object.class).with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+
+    private final ObjectMapper mapper;
+
+    private Jackson2Mapper(ObjectMapper mapper) {
+        this.mapper = mapper;
+    }
+
+    static Mapper of(BeanFactory beans) {
+        ObjectMapper bean = beans.getBeanProvider(ObjectMapper.class).getIfUnique();
+        // Mappers for XML, YAML and CBOR have this type too
+        if (bean == null || !JsonFactory.FORMAT_NAME_JSON.equals(bean.getFactory().getFormatName())) {
+            return of(new ObjectMapper().findAndRegisterModules());
+        }
+        return of(bean);
+    }
+
+    static Mapper internal() {
+        return new Jackson2Mapper(withRules(new ObjectMapper()).registerModule(Jackson2Modules.reportedTimes()));
+    }
+
+    /** @param original whose modules and other settings are taken over; it is not changed */
+    static Mapper of(ObjectMapper original) {
+        return new Jackson2Mapper(withRules(new Copy(original).registerModules(Jackson2Modules.builtIntoJackson3())));
+    }
+
+    private static ObjectMapper withRules(ObjectMapper mapper) {
+        // An application that has replaced this lookup keeps its own
+        if (mapper.getSerializerProvider() instanceof DefaultSerializerProvider.Impl standard) {
+            mapper.setSerializerProvider(new Jackson2TypeIds(standard));
+        }
+        AnnotationIntrospector additions = AnnotationIntrospector.pair(new Jackson2Aliases(), new Jackson2Subtypes());
+        return mapper.deactivateDefaultTyping()
+                .setAnnotationIntrospectors(
+                        AnnotationIntrospector.pair(additions, mapper.getSerializationConfig().getAnnotationIntrospector()),
+                        AnnotationIntrospector.pair(additions, mapper.getDeserializationConfig().getAnnotationIntrospector()))
+                // Without rules it allows no type
+                .setPolymorphicTypeValidator(BasicPolymorphicTypeValidator.builder().build())
+                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+                // The defaults of Jackson 3
+                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
+                .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS);
+    }
+
+    @Override
+    public Mapper forJournal() {
+        return new Jackson2Mapper(new Copy(mapper)
+                .enable(JsonWriteFeature.ESCAPE_NON_ASCII.mappedFeature())
+                .disable(SerializationFeature.INDENT_OUTPUT, SerializationFeature.WRAP_ROOT_VALUE)
+                .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.UNWRAP_ROOT_VALUE)
+                .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+                .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID));
+    }
+
+    @Override
+    public Mapper forFingerprints(Map<Class<?>, Function<Object, String>> texts) {
+        SimpleModule module = new SimpleModule("coordination-fingerprints");
+        texts.forEach((type, text) -> module.addSerializer(type, new TextWriter(text))
+                .addKeySerializer(type, new TextWriter(text) {
+                    @Override
+                    public void serialize(Object key, JsonGenerator json, SerializerProvider context) throws IOException {
+                        json.writeFieldName(text.apply(key));
+                    }
+                }));
+        return new Jackson2Mapper(new Copy(mapper).registerModule(module).setPropertyNamingStrategy(new LowerCase()));
+    }
+
+    @Override
+    public byte[] write(Object value) {
+        try {
+            return mapper.writeValueAsBytes(value);
+        } catch (IOException e) {
+            throw unchecked(e);
+        }
+    }
+
+    @Override
+    public @Nullable Object read(byte[] array, int offset, int length, Type type) {
+        try {
+            return mapper.readValue(array, offset, length, mapper.constructType(type));
+        } catch (IOException e) {
+            throw unchecked(e);
+        }
+    }
+
+    @Override
+    public List<@Nullable Object> readElements(String json, IntFunction<Type> typeAt) {
+        List<@Nullable Object> values = new ArrayList<>();
+        try (JsonParser parser = mapper.createParser(json)) {
+            JsonToken unused = parser.nextToken();
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                values.add(mapper.readValue(parser, mapper.constructType(typeAt.apply(values.size()))));
+            }
+        } catch (IOException e) {
+            throw unchecked(e);
+        }
+        return values;
+    }
+
+    @Override
+    public @Nullable Object readPlain(byte[] json) {
+        try {
+            return PLAIN.readValue(json);
+        } catch (IOException e) {
+            throw unchecked(e);
+        }
+    }
+
+    @Override
+    public boolean hasProperty(Body json, Predicate<String> name) {
+        try (JsonParser parser = mapper.createParser(json.array(), json.offset(), json.length())) {
+            parser.nextToken();
+            for (String next = parser.nextFieldName(); next != null; next = parser.nextFieldName()) {
+                if (name.test(next)) {
+                    return true;
+                }
+                parser.nextToken();
+                parser.skipChildren();
+            }
+        } catch (IOException e) {
+            throw unchecked(e);
+        }
+        return false;
+    }
+
+    private static UncheckedIOException unchecked(IOException failure) {
+        return new UncheckedIOException(failure.getMessage(), failure);
+    }
+
+    @Override
+    public boolean omitsProperties() {
+        Include written = mapper.getSerializationConfig().getDefaultPropertyInclusion().getValueInclusion();
+        return written != Include.ALWAYS && written != Include.USE_DEFAULTS;
+    }
+
+    @Override
+    public List<String> propertyNames(Type declared) {
+        JavaType type = mapper.constructType(declared);
+        if (type.isAbstract() || type.isContainerType()) {
+            return List.of();
+        }
+        DeserializationConfig config = mapper.getDeserializationConfig();
+        BeanDescription description = config.introspect(type);
+        var annotations = config.getAnnotationIntrospector();
+        if (annotations.findDeserializer(description.getClassInfo()) != null
+                || annotations.findPolymorphicTypeInfo(config, description.getClassInfo()) != null
+                || description.findAnySetterAccessor() != null
+                || description.findJsonValueAccessor() != null) {
+            return List.of();
+        }
+        List<String> names = new ArrayList<>();
+        for (BeanPropertyDefinition property : description.findProperties()) {
+            if (property.getPrimaryMember() != null
+                    && annotations.findUnwrappingNameTransformer(property.getPrimaryMember()) != null) {
+                return List.of();
+            }
+            names.add(property.getName());
+            property.findAliases().forEach(alias -> names.add(alias.getSimpleName()));
+        }
+        return names;
+    }
+
+    @Override
+    public Resolved resolve(Type declared) {
+        JavaType type = mapper.constructType(declared);
+        return new Resolved(
+                type.toCanonical(),
+                type.getRawClass(),
+                type.getContentType(),
+                member -> mapper.getTypeFactory().resolveMemberType(member, type.getBindings()));
+    }
+
+    @Override
+    public @Nullable Exception definitionFailure(Type type) {
+        try {
+            Object unused = mapper.readValue("{}", mapper.constructType(type));
+            return null;
+        } catch (IOException | RuntimeException failure) {
+            // Other failures are about the empty object
+            return failure instanceof InvalidDefinitionException ? failure : null;
+        }
+    }
+
+    /** {@code ObjectMapper.copy()} throws for a subclass of the application that does not override it. */
+    private static final class Copy extends ObjectMapper {
+
+        private static final long serialVersionUID = 1L;
+
+        Copy(ObjectMapper original) {
+            super(original);
+        }
+    }
+
+    private static class TextWriter extends JsonSerializer<Object> {
+
+        private final Function<Object, String> text;
+
+        TextWriter(Function<Object, String> text) {
+            this.text = text;
+        }
+
+        @Override
+        public void serialize(Object value, JsonGenerator json, SerializerProvider context) throws IOException {
+            json.writeString(text.apply(value));
+        }
+
+        @Override
+        public void serializeWithType(Object value, JsonGenerator json, SerializerProvider context, TypeSerializer id)
+                throws IOException {
+            serialize(value, json, context);
+        }
+    }
+
+    /** Jackson's own strategy depends on the default locale. */
+    private static final class LowerCase extends NamingBase {
+
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        public String translate(String name) {
+            return name.toLowerCase(Locale.ROOT);
+        }
+    }
+}

@@ -1,0 +1,226 @@
+package io.coordination.spring.message;
+
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import io.coordination.channel.Body;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.PropertyNamingStrategies.NamingBase;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.cfg.SerializationContexts;
+import tools.jackson.databind.exc.InvalidDefinitionException;
+import tools.jackson.databind.introspect.AnnotationIntrospectorPair;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.introspect.ClassIntrospector;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
+import tools.jackson.databind.jsontype.TypeSerializer;
+import tools.jackson.databind.module.SimpleModule;
+
+/** A mapper of Jackson 3. */
+final class Jackson3Mapper implements Mapper {
+
+    private final JsonMapper mapper;
+
+    private Jackson3Mapper(JsonMapper.Builder settings) {
+        this.mapper = settings.build();
+    }
+
+    static Mapper of(BeanFactory beans) {
+        return of(beans.getBeanProvider(JsonMapper.class)
+                .getIfUnique(() -> JsonMapper.builder().findAndAddModules().build()));
+    }
+
+    static Mapper internal() {
+        return of(new JsonMapper());
+    }
+
+    /** @param original whose modules and other settings are taken over; it is not changed */
+    static Mapper of(JsonMapper original) {
+        JsonMapper.Builder builder = original.rebuild();
+        // An application that has replaced this lookup keeps its own
+        if (builder.serializationContexts().getClass() == SerializationContexts.DefaultImpl.class) {
+            builder.serializationContexts(new ErasedTypeIds());
+        }
+        return new Jackson3Mapper(builder.deactivateDefaultTyping()
+                .annotationIntrospector(AnnotationIntrospectorPair.create(
+                        new Jackson3Aliases(),
+                        AnnotationIntrospectorPair.create(builder.annotationIntrospector(), new DeducedTypes())))
+                // Without rules it allows no type
+                .polymorphicTypeValidator(BasicPolymorphicTypeValidator.builder().build())
+                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES));
+    }
+
+    @Override
+    public Mapper forJournal() {
+        return new Jackson3Mapper(mapper.rebuild()
+                .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
+                .disable(SerializationFeature.INDENT_OUTPUT, SerializationFeature.WRAP_ROOT_VALUE)
+                .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.UNWRAP_ROOT_VALUE)
+                .disable(DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS, DateTimeFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
+                .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+                .enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID));
+    }
+
+    @Override
+    public Mapper forFingerprints(Map<Class<?>, Function<Object, String>> texts) {
+        SimpleModule module = new SimpleModule("coordination-fingerprints");
+        texts.forEach((type, text) -> module.addSerializer(type, new TextWriter(text))
+                .addKeySerializer(type, new TextWriter(text) {
+                    @Override
+                    public void serialize(Object key, JsonGenerator json, SerializationContext context) {
+                        json.writeName(text.apply(key));
+                    }
+                }));
+        return new Jackson3Mapper(mapper.rebuild().addModule(module).propertyNamingStrategy(new LowerCase()));
+    }
+
+    @Override
+    public byte[] write(Object value) {
+        return mapper.writeValueAsBytes(value);
+    }
+
+    @Override
+    public @Nullable Object read(byte[] array, int offset, int length, Type type) {
+        return mapper.readValue(array, offset, length, mapper.constructType(type));
+    }
+
+    @Override
+    public List<@Nullable Object> readElements(String json, IntFunction<Type> typeAt) {
+        List<@Nullable Object> values = new ArrayList<>();
+        try (JsonParser parser = mapper.createParser(json)) {
+            JsonToken unused = parser.nextToken();
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                values.add(mapper.readValue(parser, mapper.constructType(typeAt.apply(values.size()))));
+            }
+        }
+        return values;
+    }
+
+    @Override
+    public @Nullable Object readPlain(byte[] json) {
+        return JsonMapper.shared()
+                .readerFor(Object.class)
+                .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                .readValue(json);
+    }
+
+    @Override
+    public boolean hasProperty(Body json, Predicate<String> name) {
+        try (JsonParser parser = mapper.createParser(json.array(), json.offset(), json.length())) {
+            parser.nextToken();
+            for (String next = parser.nextName(); next != null; next = parser.nextName()) {
+                if (name.test(next)) {
+                    return true;
+                }
+                parser.nextToken();
+                parser.skipChildren();
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public boolean omitsProperties() {
+        Include written = mapper.serializationConfig().getDefaultPropertyInclusion().getValueInclusion();
+        return written != Include.ALWAYS && written != Include.USE_DEFAULTS;
+    }
+
+    @Override
+    public List<String> propertyNames(Type declared) {
+        JavaType type = mapper.constructType(declared);
+        if (type.isAbstract() || type.isContainerType()) {
+            return List.of();
+        }
+        DeserializationConfig config = mapper.deserializationConfig();
+        ClassIntrospector classes = config.classIntrospectorInstance();
+        var annotated = classes.introspectClassAnnotations(type);
+        var annotations = config.getAnnotationIntrospector();
+        var description = classes.introspectForDeserialization(type, annotated);
+        if (annotations.findDeserializer(config, annotated) != null
+                || annotations.findPolymorphicTypeInfo(config, annotated) != null
+                || description.findAnySetterAccessor() != null
+                || description.findJsonValueAccessor() != null) {
+            return List.of();
+        }
+        List<String> names = new ArrayList<>();
+        for (BeanPropertyDefinition property : description.findProperties()) {
+            if (property.getPrimaryMember() != null
+                    && annotations.findUnwrappingNameTransformer(config, property.getPrimaryMember()) != null) {
+                return List.of();
+            }
+            names.add(property.getName());
+            property.findAliases().forEach(alias -> names.add(alias.getSimpleName()));
+        }
+        return names;
+    }
+
+    @Override
+    public Resolved resolve(Type declared) {
+        JavaType type = mapper.constructType(declared);
+        return new Resolved(
+                type.toCanonical(),
+                type.getRawClass(),
+                type.getContentType(),
+                member -> mapper.getTypeFactory().resolveMemberType(member, type.getBindings()));
+    }
+
+    @Override
+    public @Nullable Exception definitionFailure(Type type) {
+        try {
+            Object unused = mapper.readValue("{}", mapper.constructType(type));
+            return null;
+        } catch (RuntimeException failure) {
+            // Other failures are about the empty object
+            return failure instanceof InvalidDefinitionException ? failure : null;
+        }
+    }
+
+    private static class TextWriter extends ValueSerializer<Object> {
+
+        private final Function<Object, String> text;
+
+        TextWriter(Function<Object, String> text) {
+            this.text = text;
+        }
+
+        @Override
+        public void serialize(Object value, JsonGenerator json, SerializationContext context) {
+            json.writeString(text.apply(value));
+        }
+
+        @Override
+        public void serializeWithType(Object value, JsonGenerator json, SerializationContext context, TypeSerializer id) {
+            serialize(value, json, context);
+        }
+    }
+
+    /** Jackson's own strategy depends on the default locale. */
+    private static final class LowerCase extends NamingBase {
+
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected String translate(String name) {
+            return name.toLowerCase(Locale.ROOT);
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.coordination.spring.message;
+
+import io.coordination.causal.PayloadCodec;
+import io.coordination.journal.ValueCodec;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.SpringBootVersion;
+import org.springframework.util.ClassUtils;
+
+/** The generation of Jackson that writes the JSON of an application. Each reads what the other one writes. */
+public enum JsonLibrary {
+    JACKSON_3,
+    JACKSON_2,
+
+    /** The methods that return a codec throw an {@code IllegalStateException}. */
+    NONE;
+
+    /** The end of an error that is caused by {@link #NONE}. */
+    public static final String HOW_TO_ADD = "Add spring-boot-starter-jackson, or spring-boot-starter-json on Spring Boot 3.";
+
+    /** {@return the library on the class path} If both are there, it is the one that this Spring Boot configures by default. */
+    public static JsonLibrary of(@Nullable ClassLoader classLoader) {
+        boolean has2 = ClassUtils.isPresent("com.fasterxml.jackson.databind.ObjectMapper", classLoader);
+        if (has2 && SpringBootVersion.getVersion().startsWith("3.")) {
+            return JACKSON_2;
+        }
+        if (ClassUtils.isPresent("tools.jackson.databind.json.JsonMapper", classLoader)) {
+            return JACKSON_3;
+        }
+        return has2 ? JACKSON_2 : NONE;
+    }
+
+    /** {@return a codec by the rules of {@link JsonPayloadCodec}, with the settings of the application's mapper} */
+    public PayloadCodec payloadCodec(BeanFactory beans) {
+        return new JsonPayloads(mapperOf(beans));
+    }
+
+    /** {@return a codec for the journal, with the settings of the application's mapper} */
+    public ValueCodec valueCodec(BeanFactory beans) {
+        return new JsonValueCodec(mapperOf(beans));
+    }
+
+    /** {@return a codec for the starter's own records, which no setting of the application changes} */
+    public PayloadCodec internalCodec() {
+        return new JsonPayloads(
+                switch (this) {
+                    case JACKSON_3 -> Jackson3Mapper.internal();
+                    case JACKSON_2 -> Jackson2Mapper.internal();
+                    case NONE -> throw missing();
+                });
+    }
+
+    private Mapper mapperOf(BeanFactory beans) {
+        return switch (this) {
+            case JACKSON_3 -> Jackson3Mapper.of(beans);
+            case JACKSON_2 -> Jackson2Mapper.of(beans);
+            case NONE -> throw missing();
+        };
+    }
+
+    private static IllegalStateException missing() {
+        return new IllegalStateException("The application must have Jackson. " + HOW_TO_ADD);
+    }
+}

@@ -1,0 +1,28 @@
+package io.coordination.spring.page;
+
+import io.coordination.spring.message.JsonLibrary;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
+import org.springframework.util.MimeTypeUtils;
+
+/** Takes the place of the page in an application without Jackson. The start does not fail, as the application may just expose all endpoints. */
+@WebEndpoint(id = CoordinationPageEndpoint.ID)
+public final class UnavailablePage {
+
+    private static final int NOT_IMPLEMENTED = 501;
+    private static final String REASON = "The endpoint \"" + CoordinationPageEndpoint.ID
+            + "\" is exposed, but cannot show the page without Jackson. " + JsonLibrary.HOW_TO_ADD;
+
+    /** Logs the reason. */
+    public UnavailablePage() {
+        LoggerFactory.getLogger("io.coordination.page").warn(REASON);
+    }
+
+    /** {@return the reason, as plain text} */
+    @ReadOperation
+    public WebEndpointResponse<String> reason() {
+        return new WebEndpointResponse<>(REASON, NOT_IMPLEMENTED, MimeTypeUtils.TEXT_PLAIN);
+    }
+}
