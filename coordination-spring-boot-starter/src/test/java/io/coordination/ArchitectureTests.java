@@ -167,8 +167,8 @@ class ArchitectureTests {
             io.coordination.spring.job.ScheduledCalls
             io.coordination.spring.job.ScheduledMethod
             io.coordination.spring.job.SpringTasks
+            io.coordination.spring.message.JsonLibrary
             io.coordination.spring.message.JsonPayloadCodec
-            io.coordination.spring.message.JsonValueCodec
             io.coordination.spring.message.PlainPayloadCodec
             io.coordination.spring.method.AnnotatedMethodsConfiguration
             io.coordination.spring.method.CallInterruptedException
@@ -199,6 +199,7 @@ class ArchitectureTests {
             io.coordination.spring.page.OpenTransactions
             io.coordination.spring.page.PageSettings
             io.coordination.spring.page.Timeline
+            io.coordination.spring.page.UnavailablePage
             io.coordination.spring.permits.PermitLimits
             io.coordination.spring.surroundings.LayeredSurroundings
             io.coordination.spring.surroundings.LogKeys

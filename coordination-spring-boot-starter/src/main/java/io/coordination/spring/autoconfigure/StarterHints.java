@@ -16,6 +16,7 @@ import org.springframework.util.ReflectionUtils;
 final class StarterHints implements RuntimeHintsRegistrar {
 
     private static final List<String> LIBRARIES = List.of(
+            "com.fasterxml.jackson.databind.ObjectMapper",
             "com.zaxxer.hikari.HikariCredentialsProvider",
             "com.zaxxer.hikari.HikariDataSource",
             "io.lettuce.core.RedisClient",
@@ -28,7 +29,8 @@ final class StarterHints implements RuntimeHintsRegistrar {
             "org.springframework.jdbc.core.JdbcTemplate",
             "org.springframework.transaction.TransactionExecution",
             "reactor.core.publisher.Mono",
-            "redis.clients.jedis.Jedis");
+            "redis.clients.jedis.Jedis",
+            "tools.jackson.databind.json.JsonMapper");
 
     @Override
     public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
