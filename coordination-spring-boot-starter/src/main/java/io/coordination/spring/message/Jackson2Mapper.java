@@ -64,7 +64,7 @@ final class Jackson2Mapper implements Mapper {
 
     /** @param original whose modules and other settings are taken over; it is not changed */
     static Mapper of(ObjectMapper original) {
-        return new Jackson2Mapper(withRules(new Copy(original).registerModules(Jackson2Modules.builtIntoJackson3())));
+        return new Jackson2Mapper(withRules(new Copy(original).registerModules(Jackson2Modules.builtIntoJackson3()).registerModules(Jackson2Modules.months(), Jackson2Modules.locales())));
     }
 
     private static ObjectMapper withRules(ObjectMapper mapper) {

@@ -6,10 +6,13 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.Module;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializerBase;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.Month;
 import java.util.List;
+import java.util.Locale;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Function;
@@ -32,6 +35,25 @@ final class Jackson2Modules {
                 .toList();
     }
 
+    /** Jackson 3 writes a month as its number from 1, which Jackson 2 would read as an index from 0. Both read its name. */
+    static Module months() {
+        return new SimpleModule("coordination-months")
+                .addSerializer(Month.class, ToStringSerializer.instance)
+                .addDeserializer(Month.class, parsing(text -> text.matches("\\d+") ? Month.of(Integer.parseInt(text)) : Month.valueOf(text)));
+    }
+
+    /** Jackson 3 writes a language tag. Each generation would misread the script in the other one's form. */
+    static Module locales() {
+        return new SimpleModule("coordination-locales")
+                .addSerializer(new ToStringSerializerBase(Locale.class) {
+                    @Override
+                    public String valueToString(Object locale) {
+                        return Locale.ROOT.equals(locale) ? "" : ((Locale) locale).toLanguageTag();
+                    }
+                })
+                .addDeserializer(Locale.class, parsing(text -> Locale.forLanguageTag(text.replace('_', '-'))));
+    }
+
     /** The starter's own records have these two types, and the application may lack the module for {@code java.time}. */
     static Module reportedTimes() {
         return new SimpleModule("coordination-times")
@@ -45,7 +67,9 @@ final class Jackson2Modules {
         return new JsonDeserializer<>() {
             @Override
             public T deserialize(JsonParser json, DeserializationContext context) throws IOException {
-                return parse.apply(json.getText());
+                return json.currentToken().isScalarValue()
+                        ? parse.apply(json.getText())
+                        : context.reportInputMismatch(this, "The value must be a text, but begins with %s", json.getText());
             }
         };
     }

@@ -3,6 +3,7 @@ package io.coordination.spring.message;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.coordination.channel.Body;
 import java.lang.reflect.Type;
+import java.time.Month;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -33,6 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
 import tools.jackson.databind.jsontype.TypeSerializer;
 import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 
 /** A mapper of Jackson 3. */
 final class Jackson3Mapper implements Mapper {
@@ -58,6 +60,10 @@ final class Jackson3Mapper implements Mapper {
         // An application that has replaced this lookup keeps its own
         if (builder.serializationContexts().getClass() == SerializationContexts.DefaultImpl.class) {
             builder.serializationContexts(new ErasedTypeIds());
+        }
+        if (!builder.isEnabled(DateTimeFeature.ONE_BASED_MONTHS)) {
+            // Other instances would read an index from 0 as the month before
+            builder.addModule(new SimpleModule("coordination-months").addSerializer(Month.class, ToStringSerializer.instance));
         }
         return new Jackson3Mapper(builder.deactivateDefaultTyping()
                 .annotationIntrospector(AnnotationIntrospectorPair.create(

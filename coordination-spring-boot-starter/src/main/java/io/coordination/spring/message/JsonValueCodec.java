@@ -7,8 +7,11 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Year;
 import java.util.Arrays;
+import java.util.Calendar;
 import java.util.Collections;
+import java.util.Date;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -26,12 +29,16 @@ final class JsonValueCodec implements ValueCodec {
     /** Writes the same in all processes, where the order of a set or the generation of Jackson would make a difference. */
     private final Mapper fingerprints;
 
+    @SuppressWarnings("JavaUtilDate")
     JsonValueCodec(Mapper ofApplication) {
         this.mapper = ofApplication.forJournal();
         this.fingerprints = mapper.forFingerprints(Map.of(
                 Set.class, set -> sortedElements((Set<?>) set),
                 Enum.class, constant -> ((Enum<?>) constant).name(),
-                Locale.class, locale -> ((Locale) locale).toLanguageTag()));
+                Locale.class, Object::toString,
+Year.class, Object::toString,
+Date.class, date -> Long.toString(((Date) date).getTime()),
+Calendar.class, calendar -> Long.toString(((Calendar) calendar).getTimeInMillis())));
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.coordination.spring.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import io.coordination.annotation.CausalListener;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.MessagesStatus.State;
@@ -23,6 +25,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -144,21 +147,40 @@ class CoordinationMessagesAutoConfigurationTests {
     }
 
     @Test
-    void payloadsAreWrittenWithTheMapperOfTheApplication() {
-        context.run(started -> assertThat(started).getBean(PayloadCodec.class).isInstanceOf(JsonPayloadCodec.class));
-        context.withBean(
+    void ofBothGenerationsOfJacksonThatOfSpringBootWritesPayloads() {
+        String expected = SpringBootVersion.getVersion().startsWith("3.") ? "row-number" : "row_number";
+
+        assertPropertyIsNamed(expected, context);
+    }
+
+    @Test
+    void theOnlyGenerationOfJacksonWritesPayloads() {
+        assertPropertyIsNamed("row-number", context.withClassLoader(new FilteredClassLoader("tools.jackson")));
+        assertPropertyIsNamed("row_number", context.withClassLoader(new FilteredClassLoader(ObjectMapper.class)));
+    }
+
+    @Test
+    void theCodecOfJackson3CanBeInjectedByItsClass() {
+        context.withClassLoader(new FilteredClassLoader(ObjectMapper.class))
+                .run(started -> assertThat(started).hasSingleBean(JsonPayloadCodec.class));
+    }
+
+    /** The application's mapper of Jackson 2 writes kebab case, and that of Jackson 3 snake case. */
+    private static void assertPropertyIsNamed(String name, ApplicationContextRunner application) {
+        application.withBean(ObjectMapper.class, () -> new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.KEBAB_CASE))
+                .withBean(
                         JsonMapper.class,
                         () -> JsonMapper.builder()
                                 .propertyNamingStrategy(tools.jackson.databind.PropertyNamingStrategies.SNAKE_CASE)
                                 .build())
                 .run(started -> assertThat(started.getBean(PayloadCodec.class).write(new Seat(7)))
                         .asString()
-                        .isEqualTo("{\"row_number\":7}"));
+                        .isEqualTo("{\"" + name + "\":7}"));
     }
 
     @Test
     void withoutAMapperThereAreTextsAndBytes() {
-        context.withClassLoader(new FilteredClassLoader("tools.jackson"))
+        context.withClassLoader(new FilteredClassLoader("tools.jackson", "com.fasterxml.jackson"))
                 .run(started -> assertThat(started).getBean(PayloadCodec.class).isInstanceOf(PlainPayloadCodec.class));
     }
 

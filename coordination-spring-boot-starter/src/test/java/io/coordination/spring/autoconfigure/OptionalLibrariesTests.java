@@ -34,7 +34,7 @@ class OptionalLibrariesTests {
             "spring-boot-http",
             "tomcat-");
     private static final List<String> REACTOR = List.of("reactor-", "reactive-streams");
-    private static final List<String> JACKSON = List.of("jackson-core-3", "jackson-databind-3", "spring-boot-jackson");
+    private static final List<String> JACKSON = List.of("jackson-", "spring-boot-jackson");
     private static final List<String> CONTEXT = List.of("context-propagation");
     private static final List<String> VALIDATION =
             List.of("jakarta.validation", "hibernate-validator", "spring-boot-validation");

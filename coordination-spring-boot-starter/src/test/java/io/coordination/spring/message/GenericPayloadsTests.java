@@ -14,9 +14,12 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo.Id;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.coordination.causal.PayloadCodec;
 import java.lang.reflect.Array;
+import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,23 +33,23 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.core.ResolvableType;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonToken;
-import tools.jackson.databind.JavaType;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.annotation.JsonSerialize;
-import tools.jackson.databind.exc.InvalidTypeIdException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsontype.TypeSerializer;
-import tools.jackson.databind.type.TypeFactory;
 
 class GenericPayloadsTests {
 
     /** Reads and writes generic holders as release 0.2 does. */
     private static final JsonMapper PLAIN = JsonMapper.shared();
 
-    private static final TypeFactory TYPES = PLAIN.getTypeFactory();
+    private final PayloadCodec codec = generation().payloads();
+    private final List<PayloadCodec> readers = Arrays.stream(Generation.values()).map(Generation::payloads).toList();
 
-    private final JsonPayloadCodec codec = new JsonPayloadCodec(PLAIN);
+    Generation generation() {
+        return Generation.JACKSON_3;
+    }
 
     static Stream<Arguments> alternatives() {
         return Stream.of(
@@ -67,7 +70,7 @@ class GenericPayloadsTests {
     @ParameterizedTest
     @MethodSource("alternatives")
     void everyHolderIsReadAsItWasPublished(Class<?> declared, Object value) throws Exception {
-        Held alone = new Held(value, TYPES.constructType(declared));
+        Held alone = new Held(value, declared);
         for (Held outer : alone.inEveryHolder()) {
             assertIsRead(outer);
             for (Held nested : outer.inEveryHolder()) {
@@ -78,18 +81,20 @@ class GenericPayloadsTests {
 
     private void assertIsRead(Held held) throws Exception {
         byte[] json = codec.write(held.value());
-        String description = held.type().toCanonical() + " from " + new String(json, UTF_8);
+        String description = ResolvableType.forType(held.type()) + " from " + new String(json, UTF_8);
 
-        assertThat(codec.read(json, held.type()))
+        for (PayloadCodec reader : readers) {
+            assertThat(reader.read(json, held.type()))
                 .as(description)
                 .usingRecursiveComparison()
                 .isEqualTo(held.value());
+        }
     }
 
     @Test
     void aPlainMapperReadsEveryHolder() throws Exception {
-        for (Held held : new Held(new InObject.One(1), TYPES.constructType(InObject.class)).inEveryHolder()) {
-            assertThat(PLAIN.<Object>readValue(json(held.value()), held.type()))
+        for (Held held : new Held(new InObject.One(1), InObject.class).inEveryHolder()) {
+            assertThat(PLAIN.<Object>readValue(json(held.value()), PLAIN.constructType(held.type())))
                     .usingRecursiveComparison()
                     .isEqualTo(held.value());
         }
@@ -100,26 +105,21 @@ class GenericPayloadsTests {
         for (String name : List.of(Undeclared.class.getName(), Deduced.Two.class.getName() + "<java.lang.Object>")) {
             byte[] json = ("[\"" + name + "\", {\"two\": 2}]").getBytes(UTF_8);
 
-            assertThatThrownBy(() -> codec.read(json, Deduced.class)).isInstanceOf(InvalidTypeIdException.class);
+            assertThatThrownBy(() -> codec.read(json, Deduced.class)).hasMessageContaining("Could not resolve type id");
         }
     }
 
     @Test
     void oneHolderMayHaveDifferentAlternativesAndOtherValues() throws Exception {
         Pair<List<Payment>, String> pair = new Pair<>(List.of(new Card("17"), Cash.EURO), "red");
-        Type declared = ResolvableType.forClassWithGenerics(
-                        Pair.class,
-                        ResolvableType.forClassWithGenerics(List.class, Payment.class),
-                        ResolvableType.forClass(String.class))
-                .getType();
+        Type declared = generic(Pair.class, generic(List.class, Payment.class), String.class);
 
         assertThat(codec.read(codec.write(pair), declared)).isEqualTo(pair);
     }
 
     @Test
     void theNamesOfMixInsAreWritten() throws Exception {
-        JsonPayloadCodec mixed = new JsonPayloadCodec(
-                JsonMapper.builder().addMixIn(Plain.class, PlainMixIn.class).build());
+        PayloadCodec mixed = generation().payloads(mapper -> mapper.addMixIn(Plain.class, PlainMixIn.class), builder -> builder.addMixIn(Plain.class, PlainMixIn.class));
 
         assertThat(new String(mixed.write(new Envelope<>(new Plain(1))), UTF_8))
                 .isEqualTo("{\"body\":{\"@type\":\"plain\",\"number\":1}}");
@@ -146,7 +146,7 @@ class GenericPayloadsTests {
     @ParameterizedTest
     @MethodSource("payloadsThatNeedNoFurtherId")
     void otherPayloadsAreWrittenAsByThePlainMapper(Object payload) throws Exception {
-        assertThat(json(payload)).isEqualTo(PLAIN.writeValueAsString(payload));
+        assertThat(json(payload)).isEqualTo(plainJson(payload));
     }
 
     @Test
@@ -155,8 +155,16 @@ class GenericPayloadsTests {
 
         assertThat(codec.read(
                         codec.write(new Envelope<>(new Card("17"))),
-                        TYPES.constructParametricType(Envelope.class, OwnCard.class)))
+                        generic(Envelope.class, OwnCard.class)))
                 .isEqualTo(new Envelope<>(new OwnCard("17")));
+    }
+
+    String plainJson(Object payload) throws Exception {
+        return PLAIN.writeValueAsString(payload);
+    }
+
+    private static Type generic(Class<?> holder, Type... arguments) {
+        return ResolvableType.forClassWithGenerics(holder, Arrays.stream(arguments).map(ResolvableType::forType).toArray(ResolvableType[]::new)).getType();
     }
 
     private String json(Object payload) throws Exception {
@@ -164,7 +172,7 @@ class GenericPayloadsTests {
     }
 
     /** A payload, with the type that its listener declares. */
-    record Held(Object value, JavaType type) {
+    record Held(Object value, Type type) {
 
         List<Held> inEveryHolder() {
             Page<Object> page = new Page<>();
@@ -173,7 +181,7 @@ class GenericPayloadsTests {
             extras.put("one", value);
             Bag<Object> bag = new Bag<>();
             bag.add(value);
-            Object[] array = (Object[]) Array.newInstance(type.getRawClass(), 1);
+            Object[] array = (Object[]) Array.newInstance(ResolvableType.forType(type).toClass(), 1);
             array[0] = value;
             return List.of(
                     in(Envelope.class, new Envelope<>(value)),
@@ -185,14 +193,14 @@ class GenericPayloadsTests {
                     in(List.class, List.of(value)),
                     in(Set.class, Set.of(value)),
                     in(Optional.class, Optional.of(value)),
-                    new Held(array, TYPES.constructArrayType(type)),
+                    new Held(array, (GenericArrayType) () -> type),
                     new Held(
                             Map.of("one", value),
-                            TYPES.constructMapType(Map.class, TYPES.constructType(String.class), type)));
+                            generic(Map.class, String.class, type)));
         }
 
         private Held in(Class<?> holder, Object held) {
-            return new Held(held, TYPES.constructParametricType(holder, type));
+            return new Held(held, generic(holder, type));
         }
     }
 
@@ -281,6 +289,7 @@ class GenericPayloadsTests {
     }
 
     @JsonSerialize(using = VoucherWriter.class)
+    @com.fasterxml.jackson.databind.annotation.JsonSerialize(using = Jackson2GenericPayloadsTests.VoucherWriter.class)
     record Voucher(String code) implements Payment {}
 
     static class VoucherWriter extends ValueSerializer<Voucher> {
@@ -300,6 +309,7 @@ class GenericPayloadsTests {
     }
 
     @JsonSerialize(using = ChequeWriter.class)
+    @com.fasterxml.jackson.databind.annotation.JsonSerialize(using = Jackson2GenericPayloadsTests.ChequeWriter.class)
     record Cheque() implements Payment {}
 
     static class ChequeWriter extends ValueSerializer<Cheque> {

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.jsontype.impl.LaissezFaireSubTypeValidator;
+import io.coordination.causal.PayloadCodec;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -17,12 +20,23 @@ import tools.jackson.databind.DefaultTyping;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.PropertyNamingStrategies;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
 
 class JsonPayloadCodecTests {
 
-    private final JsonPayloadCodec codec = new JsonPayloadCodec(JsonMapper.shared());
+    private final PayloadCodec codec = generation().payloads();
+
+    Generation generation() {
+        return Generation.JACKSON_3;
+    }
+
+    Class<? extends Exception> failure() {
+        return JacksonException.class;
+    }
+
+    Class<?> tree() {
+        return JsonNode.class;
+    }
 
     @Test
     void aValueIsReadAsTheDeclaredTypeWithItsGenerics() throws Exception {
@@ -38,18 +52,14 @@ class JsonPayloadCodecTests {
         assertThat(codec.write("{\"row\": 7}")).isEqualTo("{\"row\": 7}".getBytes(StandardCharsets.UTF_8));
         assertThat(codec.read(codec.write("grün"), String.class)).isEqualTo("grün");
         assertThat(codec.read(new byte[] {-1, 0}, byte[].class)).isEqualTo(new byte[] {-1, 0});
-        assertThat(codec.read(codec.write("{\"row\": 7}"), JsonNode.class))
-                .isInstanceOfSatisfying(
-                        JsonNode.class,
-                        json -> assertThat(json.path("row").asInt()).isEqualTo(7));
+        assertThat(codec.read(codec.write("{\"row\": 7}"), tree())).hasToString("{\"row\":7}");
         assertThat(codec.read(codec.write(Map.of("row", 7)), String.class)).isEqualTo("{\"row\":7}");
     }
 
     @Test
     void whatANewerVersionHasAddedIsIgnoredAndWhatItLacksIsNull() throws Exception {
-        JsonPayloadCodec strict = new JsonPayloadCodec(JsonMapper.builder()
-                .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                .build());
+        // Jackson 2 fails by default
+        PayloadCodec strict = generation().payloads(mapper -> mapper, builder -> builder.enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES));
         byte[] newer = "{\"name\": \"A-12\", \"colour\": \"red\"}".getBytes(StandardCharsets.UTF_8);
 
         assertThat(strict.read(newer, Seat.class)).isEqualTo(new Seat("A-12", null));
@@ -70,29 +80,23 @@ class JsonPayloadCodecTests {
 
     @Test
     void otherSettingsOfTheMapperStay() throws Exception {
-        JsonPayloadCodec snake = new JsonPayloadCodec(JsonMapper.builder()
-                .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-                .build());
+        PayloadCodec snake = generation().payloads(mapper -> mapper.setPropertyNamingStrategy(com.fasterxml.jackson.databind.PropertyNamingStrategies.SNAKE_CASE), builder -> builder.propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE));
 
         assertThat(new String(snake.write(new Row(7)), StandardCharsets.UTF_8)).isEqualTo("{\"row_number\":7}");
     }
 
     @Test
     void classNamesFromTheNetworkAreNotFollowed() throws Exception {
-        JsonPayloadCodec typed = new JsonPayloadCodec(JsonMapper.builder()
-                .activateDefaultTyping(
-                        BasicPolymorphicTypeValidator.builder()
-                                .allowIfSubType(Object.class)
-                                .build(),
-                        DefaultTyping.NON_FINAL_AND_ENUMS)
-                .build());
+        PayloadCodec typed = generation().payloads(
+            mapper -> mapper.activateDefaultTyping(LaissezFaireSubTypeValidator.instance, ObjectMapper.DefaultTyping.NON_FINAL_AND_ENUMS),
+            builder -> builder.activateDefaultTyping(BasicPolymorphicTypeValidator.builder().allowIfSubType(Object.class).build(), DefaultTyping.NON_FINAL_AND_ENUMS));
         String row = Row.class.getName();
         byte[] wrapped = ("[\"" + row + "\", {\"rowNumber\": 7}]").getBytes(StandardCharsets.UTF_8);
         byte[] annotated = codec.write(new Named(7));
 
         assertThat(typed.read(wrapped, Object.class)).isEqualTo(List.of(row, Map.of("rowNumber", 7)));
         assertThat(new String(annotated, StandardCharsets.UTF_8)).contains(Named.class.getName());
-        assertThatThrownBy(() -> codec.read(annotated, NamedByClass.class)).isInstanceOf(JacksonException.class);
+        assertThatThrownBy(() -> codec.read(annotated, NamedByClass.class)).isInstanceOf(failure());
     }
 
     @Test
@@ -107,8 +111,8 @@ class JsonPayloadCodecTests {
 
     @Test
     void whatIsNoValueOfTheDeclaredTypeIsRefused() {
-        assertThatThrownBy(() -> codec.read(codec.write("seat"), Seat.class)).isInstanceOf(JacksonException.class);
-        assertThatThrownBy(() -> codec.read(codec.write("{} {}"), Seat.class)).isInstanceOf(JacksonException.class);
+        assertThatThrownBy(() -> codec.read(codec.write("seat"), Seat.class)).isInstanceOf(failure());
+        assertThatThrownBy(() -> codec.read(codec.write("{} {}"), Seat.class)).isInstanceOf(failure());
         assertThatThrownBy(() -> codec.read(codec.write("null"), Seat.class))
                 .hasMessageContaining("is null, and not a value of " + Seat.class.getName());
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.coordination.journal.ValueCodec;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
@@ -26,11 +27,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.core.ResolvableType;
-import tools.jackson.databind.json.JsonMapper;
 
 class JsonValueCodecTests {
 
-    private final JsonValueCodec codec = new JsonValueCodec(JsonMapper.builder().build());
+    private final ValueCodec codec = generation().journal();
+
+    Generation generation() {
+        return Generation.JACKSON_3;
+    }
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
     @JsonSubTypes(@JsonSubTypes.Type(value = Card.class, name = "card"))

@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tools.jackson.databind.json.JsonMapper;
 
 class KindsInOneTopicTests {
     record Placed(String order, int amount) {}
@@ -33,9 +32,15 @@ class KindsInOneTopicTests {
             {"order":"1"}                                 | AnyOrder Cancelled Map Placed
             """)
     void aListenerIsGivenItsKindAndEverythingOfWhichItsTypeMayBeAPart(String json, String listeners) {
+        for (Generation generation : Generation.values()) {
+            assertThat(listenersGiven(json, generation)).as("%s", generation).containsExactlyInAnyOrder(listeners.split(" "));
+        }
+    }
+
+    private static Set<String> listenersGiven(String json, Generation generation) {
         Set<String> given = ConcurrentHashMap.newKeySet();
         try (var messages =
-                new SynchronizerBuilder(new ProcessId("a", 1), new JsonPayloadCodec(new JsonMapper())).build()) {
+                new SynchronizerBuilder(new ProcessId("a", 1), generation.payloads()).build()) {
             for (Class<?> type : List.of(Placed.class, Cancelled.class, AnyOrder.class, Map.class)) {
                 messages.subscribe(Subscriber.of("orders", type, message -> given.add(type.getSimpleName()))
                         .withName(type.getName()));
@@ -45,6 +50,6 @@ class KindsInOneTopicTests {
                     .toCompletableFuture()
                     .join();
         }
-        assertThat(given).containsExactlyInAnyOrder(listeners.split(" "));
+        return given;
     }
 }

@@ -1,0 +1,28 @@
+package io.coordination.spring.message;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.coordination.causal.PayloadCodec;
+import io.coordination.journal.ValueCodec;
+import java.util.function.UnaryOperator;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The codecs over a mapper of each generation. The mapper has Jackson's defaults, which differ more than those of Spring Boot. */
+enum Generation {
+    JACKSON_2,
+    JACKSON_3;
+
+    PayloadCodec payloads() {
+        return payloads(mapper -> mapper, builder -> builder);
+    }
+
+    /** Uses the settings for this generation. */
+    PayloadCodec payloads(UnaryOperator<ObjectMapper> for2, UnaryOperator<JsonMapper.Builder> for3) {
+        return this == JACKSON_2
+                ? new JsonPayloads(Jackson2Mapper.of(for2.apply(new ObjectMapper())))
+                : new JsonPayloadCodec(for3.apply(JsonMapper.builder()).build());
+    }
+
+    ValueCodec journal() {
+        return new JsonValueCodec(this == JACKSON_2 ? Jackson2Mapper.of(new ObjectMapper()) : Jackson3Mapper.of(new JsonMapper()));
+    }
+}
