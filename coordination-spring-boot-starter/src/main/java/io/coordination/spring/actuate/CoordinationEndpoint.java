@@ -79,8 +79,10 @@ public final class CoordinationEndpoint {
      * @param limit the most rows of each kind, 1 to {@value #LARGEST_LIMIT}; null for {@value #DEFAULT_LIMIT}
      */
     @ReadOperation
-    @SuppressWarnings("deprecation") // Spring Boot 3 knows an optional parameter only by Spring's @Nullable
-    public CoordinationReport report(@org.springframework.lang.Nullable String name, @org.springframework.lang.Nullable Integer limit) {
+    @SuppressWarnings({"deprecation", "MultipleNullnessAnnotations"}) // Spring Boot 3 reads only Spring's @Nullable
+    public CoordinationReport report(
+            @org.springframework.lang.Nullable @Nullable String name,
+            @org.springframework.lang.Nullable @Nullable Integer limit) {
         int most = rows(limit);
         List<LockStatus> all = locks.locks();
         LockTotals now = LockTotals.of(all);

@@ -63,8 +63,10 @@ public final class DeadLettersEndpoint {
      * @param limit 1 to 1,000; null for 100
      */
     @ReadOperation
-    @SuppressWarnings("deprecation") // Spring Boot 3 knows an optional parameter only by Spring's @Nullable
-    public StoredLetters list(@org.springframework.lang.Nullable String subscriber, @org.springframework.lang.Nullable Integer limit) {
+    @SuppressWarnings({"deprecation", "MultipleNullnessAnnotations"}) // Spring Boot 3 reads only Spring's @Nullable
+    public StoredLetters list(
+            @org.springframework.lang.Nullable @Nullable String subscriber,
+            @org.springframework.lang.Nullable @Nullable Integer limit) {
         int maximum = CoordinationEndpoint.rows(limit);
         return stored == null ? new StoredLetters(null, NOT_DURABLE) : stored.list(subscriber, maximum);
     }
@@ -76,8 +78,12 @@ public final class DeadLettersEndpoint {
      * @param all true instead of an id, for all dead letters of the subscriber
      */
     @DeleteOperation
-    @SuppressWarnings("deprecation") // Spring Boot 3 knows an optional parameter only by Spring's @Nullable
-    public Discarded discard(String subscriber, @org.springframework.lang.Nullable String id, @org.springframework.lang.Nullable Boolean all, SecurityContext security) {
+    @SuppressWarnings({"deprecation", "MultipleNullnessAnnotations"}) // Spring Boot 3 reads only Spring's @Nullable
+    public Discarded discard(
+            String subscriber,
+            @org.springframework.lang.Nullable @Nullable String id,
+            @org.springframework.lang.Nullable @Nullable Boolean all,
+            SecurityContext security) {
         if (Boolean.TRUE.equals(all) == (id != null)) {
             String reason = "The request must have either the parameter id or all=true.";
             throw new InvalidEndpointRequestException(reason, reason);
@@ -92,8 +98,9 @@ public final class DeadLettersEndpoint {
      * @return how many letters were passed on. Section "messages" of the coordination endpoint shows whether they are handled.
      */
     @WriteOperation
-    @SuppressWarnings("deprecation") // Spring Boot 3 knows an optional parameter only by Spring's @Nullable
-    public GivenAgain giveAgain(String subscriber, @org.springframework.lang.Nullable String message, SecurityContext security) {
+    @SuppressWarnings({"deprecation", "MultipleNullnessAnnotations"}) // Spring Boot 3 reads only Spring's @Nullable
+    public GivenAgain giveAgain(
+            String subscriber, @org.springframework.lang.Nullable @Nullable String message, SecurityContext security) {
         List<DeadLetter> kept = stored == null ? letters.letters() : letters.inMemory();
         List<DeadLetter> wanted = kept.stream()
                 .filter(letter -> letter.subscriber().equals(subscriber))

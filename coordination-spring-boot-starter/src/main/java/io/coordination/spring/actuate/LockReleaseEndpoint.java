@@ -55,8 +55,9 @@ public final class LockReleaseEndpoint {
             String outcome) {}
 
     @WriteOperation
-    @SuppressWarnings("deprecation") // Spring Boot 3 knows an optional parameter only by Spring's @Nullable
-    public Released release(String name, @org.springframework.lang.Nullable String key, SecurityContext security) {
+    @SuppressWarnings({"deprecation", "MultipleNullnessAnnotations"}) // Spring Boot 3 reads only Spring's @Nullable
+    public Released release(
+            String name, @org.springframework.lang.Nullable @Nullable String key, SecurityContext security) {
         Resource resource = resource(name, key);
         LeaseLoss loss = locks.revoke(resource).orElse(null);
         if (loss == null) {

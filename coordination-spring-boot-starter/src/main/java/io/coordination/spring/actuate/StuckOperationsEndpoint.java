@@ -64,8 +64,8 @@ public final class StuckOperationsEndpoint {
 
     /** @param limit 1 to 1,000; null for 100 */
     @ReadOperation
-    @SuppressWarnings("deprecation") // Spring Boot 3 knows an optional parameter only by Spring's @Nullable
-    public StuckOperations list(@org.springframework.lang.Nullable Integer limit) {
+    @SuppressWarnings({"deprecation", "MultipleNullnessAnnotations"}) // Spring Boot 3 reads only Spring's @Nullable
+    public StuckOperations list(@org.springframework.lang.Nullable @Nullable Integer limit) {
         int maximum = CoordinationEndpoint.rows(limit);
         if (!operations.isInUse()) {
             return new StuckOperations(null, NOT_IN_USE);
