@@ -122,8 +122,10 @@ public final class CoordinationPageEndpoint {
 
     /** {@return the {@linkplain #overview(String) overview}, with the history of the job of this name} */
     @ReadOperation
-    @SuppressWarnings("deprecation") // Spring Boot 3 knows an optional parameter only by Spring's @Nullable
-    public Object overview(@org.springframework.lang.Nullable String search, @org.springframework.lang.Nullable String job) {
+    @SuppressWarnings({"deprecation", "MultipleNullnessAnnotations"}) // Spring Boot 3 reads only Spring's @Nullable
+    public Object overview(
+            @org.springframework.lang.Nullable @Nullable String search,
+            @org.springframework.lang.Nullable @Nullable String job) {
         String part = bounded(Objects.toString(search, ""));
         String withHistory = bounded(Objects.toString(job, ""));
         List<String> nodes = instances.nodes();
