@@ -65,7 +65,7 @@ class AheadOfTimeTests {
         List<Path> classPath = new ArrayList<>(OwnClassPath.usual());
         classPath.add(generated);
         assertThat(OwnClassPath.call(classPath, TicketOffice.class, "useGenerated"))
-                .containsExactly("reserved A12", "refunded 12", "no money for 12", "sold 12", "1 lease in jdbc");
+                .containsExactly("reserved A12", "refunded 12", "no money for 12", "sold 12", "1 lease in jdbc", "UP");
     }
 
     @Test

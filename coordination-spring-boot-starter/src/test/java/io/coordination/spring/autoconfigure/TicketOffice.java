@@ -16,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -34,7 +35,7 @@ public class TicketOffice {
                 "--spring.main.web-application-type=none",
                 "--spring.main.banner-mode=off",
                 "--spring.datasource.generate-unique-name=true",
-                "--management.endpoints.web.exposure.include=coordination",
+                "--management.endpoints.web.exposure.include=coordination,health",
                 "--coordination.store=jdbc",
                 "--coordination.election.groups.expiry.priority=0");
     }
@@ -58,6 +59,11 @@ public class TicketOffice {
             Awaitility.await().until(() -> desk.expire().isPresent());
             var report = context.getBean(CoordinationEndpoint.class).report("seat", null);
             desk.done().add(report.history().size() + " lease in " + report.store());
+            desk.done()
+                    .add(context.getBean(HealthEndpoint.class)
+                            .healthForPath("coordination")
+                            .getStatus()
+                            .getCode());
             return List.copyOf(desk.done());
         }
     }
