@@ -112,7 +112,8 @@ final class JedisAccess {
 
         /** By reflection, because the declared return type has changed with Jedis 7. */
         private static AbstractPipeline pipelineOf(UnifiedJedis cluster) {
-            return (AbstractPipeline) Objects.requireNonNull(ReflectionUtils.invokeMethod(ClassUtils.getMethod(UnifiedJedis.class, "pipelined"), cluster));
+            return (AbstractPipeline) Objects.requireNonNull(
+                    ReflectionUtils.invokeMethod(ClassUtils.getMethod(UnifiedJedis.class, "pipelined"), cluster));
         }
 
         static void disconnect(RedisConnection connection) {

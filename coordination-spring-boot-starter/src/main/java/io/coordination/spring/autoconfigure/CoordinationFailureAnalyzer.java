@@ -21,7 +21,8 @@ final class CoordinationFailureAnalyzer extends AbstractFailureAnalyzer<Coordina
                     "Correct this as described. With a database or Redis, coordination.peers.enabled=false starts the application"
                             + " without links. It then shares locks, but no messages.",
                     cause);
-        } else if (cause instanceof DataDirectoryException || cause instanceof BootVersionCheck.UnsupportedBootException) {
+        } else if (cause instanceof DataDirectoryException
+                || cause instanceof BootVersionCheck.UnsupportedBootException) {
             return new FailureAnalysis(String.valueOf(cause.getMessage()), null, cause);
         } else if (cause instanceof SeveralLeaseStoresException) {
             return new FailureAnalysis(

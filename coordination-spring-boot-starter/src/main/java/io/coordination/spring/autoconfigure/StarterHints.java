@@ -39,13 +39,25 @@ final class StarterHints implements RuntimeHintsRegistrar {
         hints.resources().registerPattern("io/coordination/spring/page/page.*");
         for (String name : SpringTasks.WRAPPERS) {
             // One by one, because Spring 6 and 7 have different categories for all fields
-            ifPresent(name, classLoader, type -> ReflectionUtils.doWithLocalFields(type, hints.reflection()::registerField));
+            ifPresent(
+                    name,
+                    classLoader,
+                    type -> ReflectionUtils.doWithLocalFields(type, hints.reflection()::registerField));
         }
         ifPresent(Boot3HealthIndicator.TYPE, classLoader, hints.proxies()::registerJdkProxy);
         for (String name : Boot3HealthIndicator.REFLECTED) {
-            hints.reflection().registerTypeIfPresent(classLoader, name, MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS, MemberCategory.INVOKE_PUBLIC_METHODS);
+            hints.reflection()
+                    .registerTypeIfPresent(
+                            classLoader,
+                            name,
+                            MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS,
+                            MemberCategory.INVOKE_PUBLIC_METHODS);
         }
-        hints.reflection().registerTypeIfPresent(classLoader, "redis.clients.jedis.UnifiedJedis", type -> type.withMethod("pipelined", List.of(), ExecutableMode.INVOKE));
+        hints.reflection()
+                .registerTypeIfPresent(
+                        classLoader,
+                        "redis.clients.jedis.UnifiedJedis",
+                        type -> type.withMethod("pipelined", List.of(), ExecutableMode.INVOKE));
         LIBRARIES.forEach(name -> hints.reflection().registerTypeIfPresent(classLoader, name));
     }
 

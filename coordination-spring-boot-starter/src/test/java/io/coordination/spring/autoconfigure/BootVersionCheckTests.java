@@ -40,7 +40,8 @@ class BootVersionCheckTests {
     void aNewerMinorVersionPassesWithOneLine(CapturedOutput output) {
         BootVersionCheck.check("4.10.0");
 
-        assertThat(output).containsOnlyOnce("was tested with Spring Boot 3.5 to 4.2, and the application runs on 4.10.0");
+        assertThat(output)
+                .containsOnlyOnce("was tested with Spring Boot 3.5 to 4.2, and the application runs on 4.10.0");
     }
 
     @Test

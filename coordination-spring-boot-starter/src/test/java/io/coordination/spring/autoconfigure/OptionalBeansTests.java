@@ -77,6 +77,7 @@ class OptionalBeansTests {
     void anIndicatorOfTheSameNameReplacesOurs() {
         HealthIndicator own = () -> Health.unknown().build();
         context.withBean("coordinationHealthIndicator", HealthIndicator.class, () -> own)
-                .run(started -> assertThat(started).getBean(HealthIndicator.class).isSameAs(own));
+                .run(started ->
+                        assertThat(started).getBean(HealthIndicator.class).isSameAs(own));
     }
 }

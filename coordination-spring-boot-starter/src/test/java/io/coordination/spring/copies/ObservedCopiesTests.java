@@ -92,7 +92,8 @@ class ObservedCopiesTests {
     }
 
     private Health health() {
-        return observer.getBean("coordinationHealthIndicator", HealthIndicator.class).health();
+        return observer.getBean("coordinationHealthIndicator", HealthIndicator.class)
+                .health();
     }
 
     /** Only those about instances. */
