@@ -1,0 +1,105 @@
+package io.coordination.linkage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.SpringBootVersion;
+import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.util.ClassUtils;
+
+/** The product is compiled with Spring Boot 4, so the compiler accepts types and members that 3.5 lacks. This test finds them. */
+class LinkageTests {
+
+    private static final JavaClasses PRODUCT = new ClassFileImporter()
+            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .importPackages("io.coordination");
+
+    /** Our class, then what it uses. Add a line only if Spring Boot 3.5 never runs that code. */
+    private static final String GUARDED = """
+            CoordinationHealthAutoConfiguration org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator
+            CoordinationHealthAutoConfiguration org.springframework.boot.health.contributor.HealthIndicator
+            CoordinationHealthIndicator org.springframework.boot.health.contributor.AbstractHealthIndicator
+            CoordinationHealthIndicator org.springframework.boot.health.contributor.Health$Builder
+            CoordinationLockRegistry org.springframework.integration.support.locks.DistributedLock
+            HibernateVersions org.hibernate.Filter.getParameterValue
+            HibernateVersions org.hibernate.engine.spi.SessionImplementor.findMultiple
+            HibernateVersions org.hibernate.type.descriptor.jdbc.JdbcType.isJson
+            HikariRecipe com.zaxxer.hikari.HikariConfig.getCredentialsProvider
+            HikariRecipe com.zaxxer.hikari.HikariCredentialsProvider
+            SideBySideRegistry org.springframework.integration.support.locks.DistributedLock
+            SideBySideRegistry org.springframework.integration.support.locks.RenewableLockRegistry.renewLock
+            """;
+
+    @Test
+    void theOldestSpringBootHasEverythingThatTheProductUses() {
+        List<String> missing = PRODUCT.stream()
+                .flatMap(type -> Stream.concat(missingTypes(type), missingMembers(type))
+                        // Other system tests run applications without Jackson 3
+                        .filter(name -> !name.startsWith("tools.jackson."))
+                        // Only the compiler reads this annotation
+                        .filter(name -> !name.endsWith(".ConfigurationPropertiesSource"))
+                        .map(name -> outermostName(type) + " " + name))
+                .distinct()
+                .sorted()
+                .toList();
+
+        assertThat(SpringBootVersion.getVersion()).isEqualTo("3.5.0");
+        assertThat(missing).containsExactlyInAnyOrderElementsOf(GUARDED.lines().toList());
+    }
+
+    /** Spring Boot 3.5 answers 400 to a request without a parameter that has only the {@code Nullable} of JSpecify. */
+    @Test
+    void optionalParametersOfEndpointsAreOptional() {
+        assertThat(PRODUCT.stream()
+                        .filter(type -> type.isMetaAnnotatedWith(Endpoint.class))
+                        .flatMap(type -> type.getMethods().stream())
+                        .filter(method -> Stream.of(ReadOperation.class, WriteOperation.class, DeleteOperation.class)
+                                .anyMatch(method::isAnnotatedWith))
+                        .flatMap(method -> Stream.of(method.reflect().getParameters()))
+                        .filter(parameter -> parameter.getAnnotatedType().isAnnotationPresent(Nullable.class)))
+                .isNotEmpty()
+                .allMatch(parameter -> parameter.isAnnotationPresent(org.springframework.lang.Nullable.class));
+    }
+
+    private static Stream<String> missingTypes(JavaClass type) {
+        return type.getDirectDependenciesFromSelf().stream()
+                .map(Dependency::getTargetClass)
+                .map(JavaClass::getBaseComponentType)
+                .filter(used -> !exists(used))
+                .map(JavaClass::getName);
+    }
+
+    private static Stream<String> missingMembers(JavaClass type) {
+        return type.getAccessesFromSelf().stream()
+                .map(JavaAccess::getTarget)
+                .filter(member -> isOfALibrary(member.getOwner())
+                        && member.resolveMember().isEmpty())
+                .map(member -> member.getOwner().getName() + "." + member.getName());
+    }
+
+    private static boolean isOfALibrary(JavaClass type) {
+        return !type.isArray() && !type.getName().matches("(java|io\\.coordination)\\..*") && exists(type);
+    }
+
+    private static boolean exists(JavaClass type) {
+        return type.isPrimitive()
+                || ClassLoader.getSystemResource(ClassUtils.convertClassNameToResourcePath(type.getName()) + ".class")
+                        != null;
+    }
+
+    private static String outermostName(JavaClass type) {
+        return type.getName().replaceAll("^.*\\.|\\$.*", "");
+    }
+}
