@@ -51,7 +51,7 @@
 
         <maven.compiler.parameters>true</maven.compiler.parameters>
 
-        <!-- Also built and tested with -Dspring-boot.version=4.0.7 -->
+        <!-- scripts/matrix tests the same classes on the other generations -->
         <spring-boot.version>4.1.2</spring-boot.version>
         <archunit.version>1.5.0</archunit.version>
         <atomikos.version>6.0.0</atomikos.version>

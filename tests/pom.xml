@@ -45,6 +45,7 @@
                 <module>system/processes</module>
                 <module>system/sample</module>
                 <module>system/neighbours</module>
+                <module>system/linkage</module>
             </modules>
         </profile>
     </profiles>
