@@ -4,7 +4,13 @@ import io.coordination.connection.ConnectionStatus;
 import java.time.Duration;
 
 /** A connection of an instance, in {@link CoordinationReport}. */
-public record ConnectionRow(String process, String name, String state, long version, @IsoText Duration age, boolean suspected) {
+public record ConnectionRow(
+        String process,
+        String name,
+        String state,
+        long version,
+        @IsoText Duration age,
+        boolean suspected) {
 
     static ConnectionRow of(ConnectionStatus status) {
         return new ConnectionRow(

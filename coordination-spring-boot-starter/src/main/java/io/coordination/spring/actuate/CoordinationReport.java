@@ -167,7 +167,13 @@ public record CoordinationReport(
      * @param end {@code released}, or why it was lost
      */
     public record EndedRow(
-            String name, String key, HolderRow holder, String token, @IsoText Instant since, @IsoText Duration heldFor, String end) {
+            String name,
+            String key,
+            HolderRow holder,
+            String token,
+            @IsoText Instant since,
+            @IsoText Duration heldFor,
+            String end) {
 
         static EndedRow of(EndedLease lease) {
             return new EndedRow(

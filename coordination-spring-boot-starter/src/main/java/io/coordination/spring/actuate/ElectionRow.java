@@ -39,7 +39,12 @@ public record ElectionRow(
      * @param knowledge number of messages that it knew of
      * @param load of its machine in percent; -1 if not known
      */
-    public record CandidateRow(String process, int priority, long knowledge, @IsoText Instant startedAt, int load) {
+    public record CandidateRow(
+            String process,
+            int priority,
+            long knowledge,
+            @IsoText Instant startedAt,
+            int load) {
 
         static CandidateRow of(Candidate candidate) {
             return new CandidateRow(

@@ -86,7 +86,8 @@ public record MessagesReport(
      *
      * @param since for how long messages of its sender have waited
      */
-    public record HeldBackRow(String message, String waitsFor, @IsoText Duration since) {
+    public record HeldBackRow(
+            String message, String waitsFor, @IsoText Duration since) {
 
         static HeldBackRow of(HeldBack heldBack) {
             return new HeldBackRow(heldBack.id().toString(), heldBack.waitsFor().toString(), heldBack.since());
@@ -123,7 +124,12 @@ public record MessagesReport(
      *
      * @param handledByOthers if false, the messages are lost
      */
-    public record SkippedRow(String sender, long first, long last, boolean handledByOthers, @IsoText Instant at) {
+    public record SkippedRow(
+            String sender,
+            long first,
+            long last,
+            boolean handledByOthers,
+            @IsoText Instant at) {
 
         static SkippedRow of(MessagesSkipped skipped, Instant at) {
             return new SkippedRow(

@@ -71,7 +71,8 @@ public final class DurableOperationsAutoConfiguration {
                                 + " spring.datasource.url. Of several DataSource beans, mark one as @Primary."),
                 required(
                         codec,
-                        "The application must have Jackson for the arguments of durable operations. " + JsonLibrary.HOW_TO_ADD),
+                        "The application must have Jackson for the arguments of durable operations. "
+                                + JsonLibrary.HOW_TO_ADD),
                 SingletonSupplier.of(executor::getObject)::obtain,
                 SingletonSupplier.of(locks::getObject)::obtain,
                 SingletonSupplier.of(() -> observers.orderedStream().toList())::obtain,

@@ -45,7 +45,8 @@ final class Aliases {
             Predicate<Class<? extends Annotation>> hasAnnotation,
             Function<String, N> name) {
         if (!(member instanceof Method method)
-                || Stream.of(JsonAlias.class, JsonProperty.class, JsonSetter.class).anyMatch(hasAnnotation)) {
+                || Stream.of(JsonAlias.class, JsonProperty.class, JsonSetter.class)
+                        .anyMatch(hasAnnotation)) {
             return null;
         }
         Matcher setter = SETTER_WITH_CAPITALS.matcher(method.getName());

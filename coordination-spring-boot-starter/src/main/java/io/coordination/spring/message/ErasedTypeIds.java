@@ -78,7 +78,8 @@ final class ErasedTypeIds extends SerializationContexts {
             if (id == null || !ErasedTypes.canWriteId(serializer, ValueSerializer.class)) {
                 return serializer;
             }
-            return id.getTypeIdResolver() != null && ErasedTypes.isClassName(id.getTypeIdResolver().getMechanism())
+            return id.getTypeIdResolver() != null
+                            && ErasedTypes.isClassName(id.getTypeIdResolver().getMechanism())
                     ? serializer
                     : new TypeIdWriter(serializer, id.forProperty(this, property));
         }

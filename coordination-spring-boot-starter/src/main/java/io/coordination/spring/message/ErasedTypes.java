@@ -47,6 +47,7 @@ final class ErasedTypes {
     /** The method of Jackson's base class throws. A serializer that does not override it may write the id as an ordinary property. */
     static boolean canWriteId(Object serializer, Class<?> baseClass) {
         return Arrays.stream(serializer.getClass().getMethods())
-                .noneMatch(method -> method.getName().equals("serializeWithType") && method.getDeclaringClass() == baseClass);
+                .noneMatch(method ->
+                        method.getName().equals("serializeWithType") && method.getDeclaringClass() == baseClass);
     }
 }

@@ -1,12 +1,12 @@
 package io.coordination.spring.message;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.PropertyName;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Gives {@link Aliases} to Jackson 2. */
 final class Jackson2Aliases extends NopAnnotationIntrospector {

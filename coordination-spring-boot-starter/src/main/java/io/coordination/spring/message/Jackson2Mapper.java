@@ -52,7 +52,8 @@ final class Jackson2Mapper implements Mapper {
     static Mapper of(BeanFactory beans) {
         ObjectMapper bean = beans.getBeanProvider(ObjectMapper.class).getIfUnique();
         // Mappers for XML, YAML and CBOR have this type too
-        if (bean == null || !JsonFactory.FORMAT_NAME_JSON.equals(bean.getFactory().getFormatName())) {
+        if (bean == null
+                || !JsonFactory.FORMAT_NAME_JSON.equals(bean.getFactory().getFormatName())) {
             return of(new ObjectMapper().findAndRegisterModules());
         }
         return of(bean);
@@ -64,7 +65,9 @@ final class Jackson2Mapper implements Mapper {
 
     /** @param original whose modules and other settings are taken over; it is not changed */
     static Mapper of(ObjectMapper original) {
-        return new Jackson2Mapper(withRules(new Copy(original).registerModules(Jackson2Modules.builtIntoJackson3()).registerModules(Jackson2Modules.months(), Jackson2Modules.locales())));
+        return new Jackson2Mapper(withRules(new Copy(original)
+                .registerModules(Jackson2Modules.builtIntoJackson3())
+                .registerModules(Jackson2Modules.months(), Jackson2Modules.locales())));
     }
 
     private static ObjectMapper withRules(ObjectMapper mapper) {
@@ -75,16 +78,21 @@ final class Jackson2Mapper implements Mapper {
         AnnotationIntrospector additions = AnnotationIntrospector.pair(new Jackson2Aliases(), new Jackson2Subtypes());
         return mapper.deactivateDefaultTyping()
                 .setAnnotationIntrospectors(
-                        AnnotationIntrospector.pair(additions, mapper.getSerializationConfig().getAnnotationIntrospector()),
-                        AnnotationIntrospector.pair(additions, mapper.getDeserializationConfig().getAnnotationIntrospector()))
+                        AnnotationIntrospector.pair(
+                                additions, mapper.getSerializationConfig().getAnnotationIntrospector()),
+                        AnnotationIntrospector.pair(
+                                additions, mapper.getDeserializationConfig().getAnnotationIntrospector()))
                 // Without rules it allows no type
-                .setPolymorphicTypeValidator(BasicPolymorphicTypeValidator.builder().build())
+                .setPolymorphicTypeValidator(
+                        BasicPolymorphicTypeValidator.builder().build())
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                 .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
                 // The defaults of Jackson 3
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
-                .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS);
+                .disable(
+                        SerializationFeature.WRITE_DATES_AS_TIMESTAMPS,
+                        SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS);
     }
 
     @Override
@@ -103,7 +111,8 @@ final class Jackson2Mapper implements Mapper {
         texts.forEach((type, text) -> module.addSerializer(type, new TextWriter(text))
                 .addKeySerializer(type, new TextWriter(text) {
                     @Override
-                    public void serialize(Object key, JsonGenerator json, SerializerProvider context) throws IOException {
+                    public void serialize(Object key, JsonGenerator json, SerializerProvider context)
+                            throws IOException {
                         json.writeFieldName(text.apply(key));
                     }
                 }));
@@ -174,7 +183,8 @@ final class Jackson2Mapper implements Mapper {
 
     @Override
     public boolean omitsProperties() {
-        Include written = mapper.getSerializationConfig().getDefaultPropertyInclusion().getValueInclusion();
+        Include written =
+                mapper.getSerializationConfig().getDefaultPropertyInclusion().getValueInclusion();
         return written != Include.ALWAYS && written != Include.USE_DEFAULTS;
     }
 

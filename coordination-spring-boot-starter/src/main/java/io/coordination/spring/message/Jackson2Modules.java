@@ -39,7 +39,9 @@ final class Jackson2Modules {
     static Module months() {
         return new SimpleModule("coordination-months")
                 .addSerializer(Month.class, ToStringSerializer.instance)
-                .addDeserializer(Month.class, parsing(text -> text.matches("\\d+") ? Month.of(Integer.parseInt(text)) : Month.valueOf(text)));
+                .addDeserializer(
+                        Month.class,
+                        parsing(text -> text.matches("\\d+") ? Month.of(Integer.parseInt(text)) : Month.valueOf(text)));
     }
 
     /** Jackson 3 writes a language tag. Each generation would misread the script in the other one's form. */
@@ -69,7 +71,8 @@ final class Jackson2Modules {
             public T deserialize(JsonParser json, DeserializationContext context) throws IOException {
                 return json.currentToken().isScalarValue()
                         ? parse.apply(json.getText())
-                        : context.reportInputMismatch(this, "The value must be a text, but begins with %s", json.getText());
+                        : context.reportInputMismatch(
+                                this, "The value must be a text, but begins with %s", json.getText());
             }
         };
     }

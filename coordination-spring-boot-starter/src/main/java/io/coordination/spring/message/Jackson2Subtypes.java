@@ -31,12 +31,15 @@ final class Jackson2Subtypes extends NopAnnotationIntrospector {
         return annotated.getAnnotated() instanceof Class<?> type
                         && type.isSealed()
                         && !annotated.hasAnnotation(JsonSubTypes.class)
-                ? Arrays.stream(type.getPermittedSubclasses()).map(NamedType::new).toList()
+                ? Arrays.stream(type.getPermittedSubclasses())
+                        .map(NamedType::new)
+                        .toList()
                 : null;
     }
 
     @Override
-    public @Nullable TypeResolverBuilder<?> findTypeResolver(MapperConfig<?> config, AnnotatedClass annotated, JavaType type) {
+    public @Nullable TypeResolverBuilder<?> findTypeResolver(
+            MapperConfig<?> config, AnnotatedClass annotated, JavaType type) {
         return deduction(config, annotated);
     }
 
@@ -54,7 +57,8 @@ final class Jackson2Subtypes extends NopAnnotationIntrospector {
 
     private static @Nullable TypeResolverBuilder<?> deduction(MapperConfig<?> config, Annotated annotated) {
         JsonTypeInfo.Value typeInfo = config.getAnnotationIntrospector().findPolymorphicTypeInfo(config, annotated);
-        boolean isCustom = annotated.hasAnnotation(JsonTypeResolver.class) || annotated.hasAnnotation(JsonTypeIdResolver.class);
+        boolean isCustom =
+                annotated.hasAnnotation(JsonTypeResolver.class) || annotated.hasAnnotation(JsonTypeIdResolver.class);
         return typeInfo != null && typeInfo.getIdType() == JsonTypeInfo.Id.DEDUCTION && !isCustom
                 ? new AmongSubtypes(typeInfo)
                 : null;
@@ -75,7 +79,8 @@ final class Jackson2Subtypes extends NopAnnotationIntrospector {
                 boolean forWriting,
                 boolean forReading) {
             List<NamedType> byClassName = subtypes.stream()
-                    .map(subtype -> new NamedType(subtype.getType(), subtype.getType().getName()))
+                    .map(subtype ->
+                            new NamedType(subtype.getType(), subtype.getType().getName()))
                     .toList();
             return TypeNameIdResolver.construct(config, baseType, byClassName, forWriting, forReading);
         }

@@ -75,13 +75,15 @@ final class Jackson2TypeIds extends DefaultSerializerProvider {
         return withId(super.findContentValueSerializer(type, property), constructType(type), property);
     }
 
-    private JsonSerializer<Object> withId(JsonSerializer<Object> serializer, JavaType type, @Nullable BeanProperty property)
+    private JsonSerializer<Object> withId(
+            JsonSerializer<Object> serializer, JavaType type, @Nullable BeanProperty property)
             throws JsonMappingException {
         TypeSerializer id = property == null || isErased(property.getMember()) ? findTypeSerializer(type) : null;
         if (id == null || !ErasedTypes.canWriteId(serializer, JsonSerializer.class)) {
             return serializer;
         }
-        return id.getTypeIdResolver() != null && ErasedTypes.isClassName(id.getTypeIdResolver().getMechanism())
+        return id.getTypeIdResolver() != null
+                        && ErasedTypes.isClassName(id.getTypeIdResolver().getMechanism())
                 ? serializer
                 : new IdWriter(serializer, id.forProperty(property));
     }
@@ -110,7 +112,8 @@ final class Jackson2TypeIds extends DefaultSerializerProvider {
         }
 
         @Override
-        public void serializeWithType(Object value, JsonGenerator json, SerializerProvider context, TypeSerializer declared)
+        public void serializeWithType(
+                Object value, JsonGenerator json, SerializerProvider context, TypeSerializer declared)
                 throws IOException {
             serializer.serializeWithType(value, json, context, declared);
         }

@@ -63,14 +63,16 @@ final class Jackson3Mapper implements Mapper {
         }
         if (!builder.isEnabled(DateTimeFeature.ONE_BASED_MONTHS)) {
             // Other instances would read an index from 0 as the month before
-            builder.addModule(new SimpleModule("coordination-months").addSerializer(Month.class, ToStringSerializer.instance));
+            builder.addModule(
+                    new SimpleModule("coordination-months").addSerializer(Month.class, ToStringSerializer.instance));
         }
         return new Jackson3Mapper(builder.deactivateDefaultTyping()
                 .annotationIntrospector(AnnotationIntrospectorPair.create(
                         new Jackson3Aliases(),
                         AnnotationIntrospectorPair.create(builder.annotationIntrospector(), new DeducedTypes())))
                 // Without rules it allows no type
-                .polymorphicTypeValidator(BasicPolymorphicTypeValidator.builder().build())
+                .polymorphicTypeValidator(
+                        BasicPolymorphicTypeValidator.builder().build())
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                 .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES));
     }
@@ -146,7 +148,8 @@ final class Jackson3Mapper implements Mapper {
 
     @Override
     public boolean omitsProperties() {
-        Include written = mapper.serializationConfig().getDefaultPropertyInclusion().getValueInclusion();
+        Include written =
+                mapper.serializationConfig().getDefaultPropertyInclusion().getValueInclusion();
         return written != Include.ALWAYS && written != Include.USE_DEFAULTS;
     }
 
@@ -214,7 +217,8 @@ final class Jackson3Mapper implements Mapper {
         }
 
         @Override
-        public void serializeWithType(Object value, JsonGenerator json, SerializationContext context, TypeSerializer id) {
+        public void serializeWithType(
+                Object value, JsonGenerator json, SerializationContext context, TypeSerializer id) {
             serialize(value, json, context);
         }
     }

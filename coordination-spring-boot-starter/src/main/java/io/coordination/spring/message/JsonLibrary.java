@@ -16,7 +16,8 @@ public enum JsonLibrary {
     NONE;
 
     /** The end of an error that is caused by {@link #NONE}. */
-    public static final String HOW_TO_ADD = "Add spring-boot-starter-jackson, or spring-boot-starter-json on Spring Boot 3.";
+    public static final String HOW_TO_ADD =
+            "Add spring-boot-starter-jackson, or spring-boot-starter-json on Spring Boot 3.";
 
     /** {@return the library on the class path} If both are there, it is the one that this Spring Boot configures by default. */
     public static JsonLibrary of(@Nullable ClassLoader classLoader) {

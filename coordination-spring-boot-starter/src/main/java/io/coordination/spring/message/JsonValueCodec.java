@@ -33,12 +33,18 @@ final class JsonValueCodec implements ValueCodec {
     JsonValueCodec(Mapper ofApplication) {
         this.mapper = ofApplication.forJournal();
         this.fingerprints = mapper.forFingerprints(Map.of(
-                Set.class, set -> sortedElements((Set<?>) set),
-                Enum.class, constant -> ((Enum<?>) constant).name(),
-                Locale.class, Object::toString,
-Year.class, Object::toString,
-Date.class, date -> Long.toString(((Date) date).getTime()),
-Calendar.class, calendar -> Long.toString(((Calendar) calendar).getTimeInMillis())));
+                Set.class,
+                set -> sortedElements((Set<?>) set),
+                Enum.class,
+                constant -> ((Enum<?>) constant).name(),
+                Locale.class,
+                Object::toString,
+                Year.class,
+                Object::toString,
+                Date.class,
+                date -> Long.toString(((Date) date).getTime()),
+                Calendar.class,
+                calendar -> Long.toString(((Calendar) calendar).getTimeInMillis())));
     }
 
     @Override
@@ -82,8 +88,7 @@ Calendar.class, calendar -> Long.toString(((Calendar) calendar).getTimeInMillis(
     public String write(List<? extends @Nullable Object> values, List<Type> types) {
         String text = text(values);
         List<@Nullable Object> copies = read(text, types);
-        if (!text.equals(text(copies))
-                && !fingerprint(values).equals(fingerprint(copies))) {
+        if (!text.equals(text(copies)) && !fingerprint(values).equals(fingerprint(copies))) {
             throw new IllegalArgumentException(
                     "The values come back with other properties than they had, as the types " + types + ".");
         }

@@ -56,5 +56,6 @@ interface Mapper {
      * @param content the type of the elements of an array, a collection, a map or an optional
      * @param memberType resolves the variables in the type of a member
      */
-    record Resolved(String name, Class<?> rawClass, @Nullable Type content, UnaryOperator<Type> memberType) {}
+    record Resolved(
+            String name, Class<?> rawClass, @Nullable Type content, UnaryOperator<Type> memberType) {}
 }

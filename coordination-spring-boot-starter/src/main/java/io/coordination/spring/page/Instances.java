@@ -59,7 +59,12 @@ final class Instances {
     private final AtomicLong numbers = new AtomicLong();
     private final Map<Long, CompletableFuture<Optional<Answer>>> open = new ConcurrentHashMap<>();
 
-    Instances(@Nullable Channel channel, PayloadCodec codec, SnapshotReader own, @Nullable JobsView jobs, Actions actions) {
+    Instances(
+            @Nullable Channel channel,
+            PayloadCodec codec,
+            SnapshotReader own,
+            @Nullable JobsView jobs,
+            Actions actions) {
         this.channel = channel;
         this.codec = codec;
         this.own = own;

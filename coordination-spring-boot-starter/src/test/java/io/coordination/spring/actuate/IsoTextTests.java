@@ -22,13 +22,13 @@ class IsoTextTests {
     @Test
     void everyTimeInAnAnswerIsMarked() {
         assertThat(new ClassFileImporter()
-                        .withImportOption(new ImportOption.DoNotIncludeTests())
-                        .importPackagesOf(IsoText.class)
-                        .stream()
-                        .filter(type -> type.isRecord() && type.getName().matches(".*(Report|Row|Endpoint)\\b.*"))
-                        .map(JavaClass::reflect)
-                        .flatMap(type -> Arrays.stream(type.getRecordComponents()))
-                        .filter(component -> component.getType().getPackageName().equals("java.time")))
+                        .withImportOption(new ImportOption.DoNotIncludeTests()).importPackagesOf(IsoText.class).stream()
+                                .filter(type ->
+                                        type.isRecord() && type.getName().matches(".*(Report|Row|Endpoint)\\b.*"))
+                                .map(JavaClass::reflect)
+                                .flatMap(type -> Arrays.stream(type.getRecordComponents()))
+                                .filter(component ->
+                                        component.getType().getPackageName().equals("java.time")))
                 .isNotEmpty()
                 .allMatch(component -> component.getAccessor().isAnnotationPresent(IsoText.class));
     }

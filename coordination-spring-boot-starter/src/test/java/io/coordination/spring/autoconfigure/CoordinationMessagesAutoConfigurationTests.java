@@ -167,7 +167,10 @@ class CoordinationMessagesAutoConfigurationTests {
 
     /** The application's mapper of Jackson 2 writes kebab case, and that of Jackson 3 snake case. */
     private static void assertPropertyIsNamed(String name, ApplicationContextRunner application) {
-        application.withBean(ObjectMapper.class, () -> new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.KEBAB_CASE))
+        application
+                .withBean(
+                        ObjectMapper.class,
+                        () -> new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.KEBAB_CASE))
                 .withBean(
                         JsonMapper.class,
                         () -> JsonMapper.builder()

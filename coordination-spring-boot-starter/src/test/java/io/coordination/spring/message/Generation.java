@@ -23,6 +23,7 @@ enum Generation {
     }
 
     ValueCodec journal() {
-        return new JsonValueCodec(this == JACKSON_2 ? Jackson2Mapper.of(new ObjectMapper()) : Jackson3Mapper.of(new JsonMapper()));
+        return new JsonValueCodec(
+                this == JACKSON_2 ? Jackson2Mapper.of(new ObjectMapper()) : Jackson3Mapper.of(new JsonMapper()));
     }
 }

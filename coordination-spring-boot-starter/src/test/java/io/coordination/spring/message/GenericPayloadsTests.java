@@ -45,7 +45,8 @@ class GenericPayloadsTests {
     private static final JsonMapper PLAIN = JsonMapper.shared();
 
     private final PayloadCodec codec = generation().payloads();
-    private final List<PayloadCodec> readers = Arrays.stream(Generation.values()).map(Generation::payloads).toList();
+    private final List<PayloadCodec> readers =
+            Arrays.stream(Generation.values()).map(Generation::payloads).toList();
 
     Generation generation() {
         return Generation.JACKSON_3;
@@ -85,9 +86,9 @@ class GenericPayloadsTests {
 
         for (PayloadCodec reader : readers) {
             assertThat(reader.read(json, held.type()))
-                .as(description)
-                .usingRecursiveComparison()
-                .isEqualTo(held.value());
+                    .as(description)
+                    .usingRecursiveComparison()
+                    .isEqualTo(held.value());
         }
     }
 
@@ -119,7 +120,10 @@ class GenericPayloadsTests {
 
     @Test
     void theNamesOfMixInsAreWritten() throws Exception {
-        PayloadCodec mixed = generation().payloads(mapper -> mapper.addMixIn(Plain.class, PlainMixIn.class), builder -> builder.addMixIn(Plain.class, PlainMixIn.class));
+        PayloadCodec mixed = generation()
+                .payloads(
+                        mapper -> mapper.addMixIn(Plain.class, PlainMixIn.class),
+                        builder -> builder.addMixIn(Plain.class, PlainMixIn.class));
 
         assertThat(new String(mixed.write(new Envelope<>(new Plain(1))), UTF_8))
                 .isEqualTo("{\"body\":{\"@type\":\"plain\",\"number\":1}}");
@@ -153,9 +157,7 @@ class GenericPayloadsTests {
     void aListenerWithATypeOfItsOwnIgnoresTheId() throws Exception {
         record OwnCard(String number) {}
 
-        assertThat(codec.read(
-                        codec.write(new Envelope<>(new Card("17"))),
-                        generic(Envelope.class, OwnCard.class)))
+        assertThat(codec.read(codec.write(new Envelope<>(new Card("17"))), generic(Envelope.class, OwnCard.class)))
                 .isEqualTo(new Envelope<>(new OwnCard("17")));
     }
 
@@ -164,7 +166,10 @@ class GenericPayloadsTests {
     }
 
     private static Type generic(Class<?> holder, Type... arguments) {
-        return ResolvableType.forClassWithGenerics(holder, Arrays.stream(arguments).map(ResolvableType::forType).toArray(ResolvableType[]::new)).getType();
+        return ResolvableType.forClassWithGenerics(
+                        holder,
+                        Arrays.stream(arguments).map(ResolvableType::forType).toArray(ResolvableType[]::new))
+                .getType();
     }
 
     private String json(Object payload) throws Exception {
@@ -181,7 +186,8 @@ class GenericPayloadsTests {
             extras.put("one", value);
             Bag<Object> bag = new Bag<>();
             bag.add(value);
-            Object[] array = (Object[]) Array.newInstance(ResolvableType.forType(type).toClass(), 1);
+            Object[] array =
+                    (Object[]) Array.newInstance(ResolvableType.forType(type).toClass(), 1);
             array[0] = value;
             return List.of(
                     in(Envelope.class, new Envelope<>(value)),
@@ -194,9 +200,7 @@ class GenericPayloadsTests {
                     in(Set.class, Set.of(value)),
                     in(Optional.class, Optional.of(value)),
                     new Held(array, (GenericArrayType) () -> type),
-                    new Held(
-                            Map.of("one", value),
-                            generic(Map.class, String.class, type)));
+                    new Held(Map.of("one", value), generic(Map.class, String.class, type)));
         }
 
         private Held in(Class<?> holder, Object held) {

@@ -29,7 +29,9 @@ class Jackson2GenericPayloadsTests extends GenericPayloadsTests {
         }
 
         @Override
-        public void serializeWithType(Voucher voucher, JsonGenerator json, SerializerProvider context, TypeSerializer ids) throws IOException {
+        public void serializeWithType(
+                Voucher voucher, JsonGenerator json, SerializerProvider context, TypeSerializer ids)
+                throws IOException {
             var id = ids.writeTypePrefix(json, ids.typeId(voucher, JsonToken.START_OBJECT));
             json.writeStringField("code", voucher.code());
             ids.writeTypeSuffix(json, id);

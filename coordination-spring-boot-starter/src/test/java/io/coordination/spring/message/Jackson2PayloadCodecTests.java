@@ -37,7 +37,8 @@ class Jackson2PayloadCodecTests extends JsonPayloadCodecTests {
 
         assertThat(codecBeside(own).write(new Row(7))).asString().isEqualTo("{\"row_number\":7}");
         assertThat(own.getRegisteredModuleIds()).isEmpty();
-        assertThatThrownBy(() -> own.readValue("{\"colour\": 1}", Row.class)).isInstanceOf(UnrecognizedPropertyException.class);
+        assertThatThrownBy(() -> own.readValue("{\"colour\": 1}", Row.class))
+                .isInstanceOf(UnrecognizedPropertyException.class);
     }
 
     @Test

@@ -58,8 +58,10 @@ class JacksonGenerationsTests {
 
     private static final Instant AT = Instant.parse("2026-01-02T03:04:05.123456789Z");
 
-    private static final List<PayloadCodec> PAYLOADS = Stream.of(Generation.values()).map(Generation::payloads).toList();
-    private static final List<ValueCodec> JOURNALS = Stream.of(Generation.values()).map(Generation::journal).toList();
+    private static final List<PayloadCodec> PAYLOADS =
+            Stream.of(Generation.values()).map(Generation::payloads).toList();
+    private static final List<ValueCodec> JOURNALS =
+            Stream.of(Generation.values()).map(Generation::journal).toList();
 
     static Stream<Sample> samples() {
         return Stream.of(
@@ -143,7 +145,9 @@ class JacksonGenerationsTests {
             String json = writer.write(values, types);
             for (ValueCodec reader : JOURNALS) {
                 assertSame(reader.read(json, types).get(0), sample, json);
-                assertThat(reader.fingerprint(reader.read(json, types))).as(json).isEqualTo(writer.fingerprint(values));
+                assertThat(reader.fingerprint(reader.read(json, types)))
+                        .as(json)
+                        .isEqualTo(writer.fingerprint(values));
             }
         }
     }
@@ -157,20 +161,25 @@ class JacksonGenerationsTests {
     void jackson3WithTheDefaultsOfJackson2AgreesWithIt() throws Exception {
         record Due(Month month, Instant at, Duration within, Status status) {}
         Due due = new Due(Month.MARCH, AT, Duration.ofMillis(1_500), Status.SOLD);
-        Mapper mapper = Jackson3Mapper.of(JsonMapper.builderWithJackson2Defaults().build());
+        Mapper mapper =
+                Jackson3Mapper.of(JsonMapper.builderWithJackson2Defaults().build());
         PayloadCodec three = new JsonPayloads(mapper);
         PayloadCodec two = Generation.JACKSON_2.payloads();
 
         assertThat(two.read(three.write(due), Due.class)).isEqualTo(due);
         assertThat(three.read(two.write(due), Due.class)).isEqualTo(due);
-        assertThat(new JsonValueCodec(mapper).fingerprint(List.of(due))).isEqualTo(Generation.JACKSON_2.journal().fingerprint(List.of(due)));
+        assertThat(new JsonValueCodec(mapper).fingerprint(List.of(due)))
+                .isEqualTo(Generation.JACKSON_2.journal().fingerprint(List.of(due)));
     }
 
     @Test
     void aCalendarHasOneFingerprint() {
         Calendar calendar = new Calendar.Builder().setInstant(AT.toEpochMilli()).build();
 
-        assertThat(JOURNALS.stream().map(journal -> journal.fingerprint(List.of(calendar))).distinct()).hasSize(1);
+        assertThat(JOURNALS.stream()
+                        .map(journal -> journal.fingerprint(List.of(calendar)))
+                        .distinct())
+                .hasSize(1);
     }
 
     @ParameterizedTest
@@ -181,7 +190,8 @@ class JacksonGenerationsTests {
                 builder -> builder.enable(EnumFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE));
 
         for (String spelling : List.of("SOLD", "Status sold", "gone")) {
-            assertThat(lenient.read(('"' + spelling + '"').getBytes(UTF_8), Status.class)).isEqualTo(Status.SOLD);
+            assertThat(lenient.read(('"' + spelling + '"').getBytes(UTF_8), Status.class))
+                    .isEqualTo(Status.SOLD);
         }
     }
 
@@ -199,7 +209,8 @@ class JacksonGenerationsTests {
     }
 
     private static Sample sample(Object value, Class<?> holder, Class<?>... arguments) {
-        return new Sample(value, ResolvableType.forClassWithGenerics(holder, arguments).getType());
+        return new Sample(
+                value, ResolvableType.forClassWithGenerics(holder, arguments).getType());
     }
 
     record Sample(Object value, Type type) {}

@@ -59,7 +59,9 @@ class JsonPayloadCodecTests {
     @Test
     void whatANewerVersionHasAddedIsIgnoredAndWhatItLacksIsNull() throws Exception {
         // Jackson 2 fails by default
-        PayloadCodec strict = generation().payloads(mapper -> mapper, builder -> builder.enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES));
+        PayloadCodec strict = generation()
+                .payloads(
+                        mapper -> mapper, builder -> builder.enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES));
         byte[] newer = "{\"name\": \"A-12\", \"colour\": \"red\"}".getBytes(StandardCharsets.UTF_8);
 
         assertThat(strict.read(newer, Seat.class)).isEqualTo(new Seat("A-12", null));
@@ -80,16 +82,26 @@ class JsonPayloadCodecTests {
 
     @Test
     void otherSettingsOfTheMapperStay() throws Exception {
-        PayloadCodec snake = generation().payloads(mapper -> mapper.setPropertyNamingStrategy(com.fasterxml.jackson.databind.PropertyNamingStrategies.SNAKE_CASE), builder -> builder.propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE));
+        PayloadCodec snake = generation()
+                .payloads(
+                        mapper -> mapper.setPropertyNamingStrategy(
+                                com.fasterxml.jackson.databind.PropertyNamingStrategies.SNAKE_CASE),
+                        builder -> builder.propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE));
 
         assertThat(new String(snake.write(new Row(7)), StandardCharsets.UTF_8)).isEqualTo("{\"row_number\":7}");
     }
 
     @Test
     void classNamesFromTheNetworkAreNotFollowed() throws Exception {
-        PayloadCodec typed = generation().payloads(
-            mapper -> mapper.activateDefaultTyping(LaissezFaireSubTypeValidator.instance, ObjectMapper.DefaultTyping.NON_FINAL_AND_ENUMS),
-            builder -> builder.activateDefaultTyping(BasicPolymorphicTypeValidator.builder().allowIfSubType(Object.class).build(), DefaultTyping.NON_FINAL_AND_ENUMS));
+        PayloadCodec typed = generation()
+                .payloads(
+                        mapper -> mapper.activateDefaultTyping(
+                                LaissezFaireSubTypeValidator.instance, ObjectMapper.DefaultTyping.NON_FINAL_AND_ENUMS),
+                        builder -> builder.activateDefaultTyping(
+                                BasicPolymorphicTypeValidator.builder()
+                                        .allowIfSubType(Object.class)
+                                        .build(),
+                                DefaultTyping.NON_FINAL_AND_ENUMS));
         String row = Row.class.getName();
         byte[] wrapped = ("[\"" + row + "\", {\"rowNumber\": 7}]").getBytes(StandardCharsets.UTF_8);
         byte[] annotated = codec.write(new Named(7));

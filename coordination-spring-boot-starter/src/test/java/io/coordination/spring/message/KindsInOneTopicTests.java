@@ -33,14 +33,15 @@ class KindsInOneTopicTests {
             """)
     void aListenerIsGivenItsKindAndEverythingOfWhichItsTypeMayBeAPart(String json, String listeners) {
         for (Generation generation : Generation.values()) {
-            assertThat(listenersGiven(json, generation)).as("%s", generation).containsExactlyInAnyOrder(listeners.split(" "));
+            assertThat(listenersGiven(json, generation))
+                    .as("%s", generation)
+                    .containsExactlyInAnyOrder(listeners.split(" "));
         }
     }
 
     private static Set<String> listenersGiven(String json, Generation generation) {
         Set<String> given = ConcurrentHashMap.newKeySet();
-        try (var messages =
-                new SynchronizerBuilder(new ProcessId("a", 1), generation.payloads()).build()) {
+        try (var messages = new SynchronizerBuilder(new ProcessId("a", 1), generation.payloads()).build()) {
             for (Class<?> type : List.of(Placed.class, Cancelled.class, AnyOrder.class, Map.class)) {
                 messages.subscribe(Subscriber.of("orders", type, message -> given.add(type.getSimpleName()))
                         .withName(type.getName()));
