@@ -27,12 +27,16 @@ public final class Program {
                 .findFirst()
                 .orElseGet(() -> fail("There is no " + String.join(", no ", names) + " on the PATH. " + advice
                         + ", or name it with -D" + names[0] + "=... or the environment variable "
-                        + names[0].toUpperCase(Locale.ROOT) + "."));
+                        + variable(names[0]) + "."));
+    }
+
+    private static String variable(String name) {
+        return name.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
     private static Stream<Path> candidates(String... names) {
         String named = Optional.ofNullable(System.getProperty(names[0]))
-                .orElse(System.getenv(names[0].toUpperCase(Locale.ROOT)));
+                .orElse(System.getenv(variable(names[0])));
         if (named != null) {
             return Stream.of(Path.of(named));
         }

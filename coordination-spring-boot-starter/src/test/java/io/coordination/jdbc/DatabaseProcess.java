@@ -1,0 +1,99 @@
+package io.coordination.jdbc;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.awaitility.Awaitility;
+import org.springframework.util.FileSystemUtils;
+
+/** Runs an installed database in a temporary folder. The server ends with the JVM, and the folder is deleted then. */
+final class DatabaseProcess {
+
+    /** Databases refuse to run as root. */
+    private static final List<String> AS_NOBODY = List.of("setpriv", "--reuid=nobody", "--regid=65534", "--clear-groups");
+
+    private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
+
+    private final Path folder;
+    private final Path log;
+
+    DatabaseProcess(String name) {
+        try {
+            folder = Files.createTempDirectory("coordination-" + name);
+            log = folder.resolve("log");
+            if (IS_ROOT) {
+                Files.setOwner(
+                        folder,
+                        folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody"));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    Path folder() {
+        return folder;
+    }
+
+    /** Runs the program that creates the files of the database. */
+    void initialize(Path program, String... arguments) {
+        if (launch(program, arguments).onExit().join().exitValue() != 0) {
+            throw failure(program);
+        }
+    }
+
+    /** Starts the server, and returns when a login at the URL succeeds. */
+    void start(String url, Path program, String... arguments) {
+        Process server = launch(program, arguments);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> kill(server)));
+        Awaitility.await(program + " accepts connections; its log is " + log)
+                .atMost(Duration.ofMinutes(2))
+                .ignoreExceptionsInstanceOf(SQLException.class)
+                .until(() -> {
+                    if (!server.isAlive()) {
+                        throw failure(program);
+                    }
+                    DriverManager.getConnection(url).close();
+                    return true;
+                });
+    }
+
+    private Process launch(Path program, String... arguments) {
+        List<String> command = new ArrayList<>(IS_ROOT ? AS_NOBODY : List.of());
+        command.add(program.toString());
+        command.addAll(List.of(arguments));
+        try {
+            return new ProcessBuilder(command)
+                    .directory(folder.toFile())
+                    .redirectErrorStream(true)
+                    .redirectOutput(Redirect.appendTo(log.toFile()))
+                    .start();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private RuntimeException failure(Path program) {
+        try {
+            return new IllegalStateException(program + " has failed:\n" + Files.readString(log));
+        } catch (IOException e) {
+            return new UncheckedIOException(e);
+        }
+    }
+
+    /** An orderly shutdown would wait for the connections that tests have left open. */
+    private void kill(Process server) {
+        List<ProcessHandle> children = server.descendants().toList();
+        server.destroyForcibly();
+        children.forEach(ProcessHandle::destroyForcibly);
+        server.onExit().join();
+        FileSystemUtils.deleteRecursively(folder.toFile());
+    }
+}

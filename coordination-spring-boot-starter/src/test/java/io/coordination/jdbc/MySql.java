@@ -1,0 +1,65 @@
+package io.coordination.jdbc;
+
+import io.coordination.process.ServerProgram;
+import io.coordination.stomp.FreePort;
+import java.nio.file.Path;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** The installed MySQL, which starts once and ends with the JVM. Only system tests may use it, with Connector/J on the class path. */
+public final class MySql {
+
+    private static final String URL = "jdbc:mysql://127.0.0.1:%d/%s?sslMode=DISABLED&allowPublicKeyRetrieval=true&%s";
+
+    private static int port;
+
+    private MySql() {}
+
+    /** Returns the URL of a database, with user and password. The first connection creates the database. */
+    public static String url(String database) {
+        return url(port(), database);
+    }
+
+    /** @param port of the server, or of a wire that leads to it */
+    public static String url(int port, String database) {
+        return URL.formatted(port, database, "user=shop&password=secret&createDatabaseIfNotExist=true");
+    }
+
+    public static synchronized int port() {
+        if (port == 0) {
+            port = start();
+        }
+        return port;
+    }
+
+    private static int start() {
+        Path mysqld = ServerProgram.MYSQL.find();
+        DatabaseProcess process = new DatabaseProcess("mysql");
+        String data = "--datadir=" + process.folder().resolve("data");
+        // What is committed has to be there for others, and need not survive a power cut
+        String noFlush = "--innodb-flush-method=nosync";
+        process.initialize(mysqld, "--no-defaults", "--initialize-insecure", data, noFlush);
+        int free = FreePort.find();
+        String asRoot = URL.formatted(free, "", "user=root");
+        process.start(
+                asRoot,
+                mysqld,
+                "--no-defaults",
+                data,
+                noFlush,
+                "--innodb-flush-log-at-trx-commit=0",
+                "--sync-binlog=0",
+                "--bind-address=127.0.0.1",
+                "--port=" + free,
+                "--socket=socket",
+                "--mysqlx=off",
+                "--performance-schema=off",
+                // As some hosted servers have them
+                "--sql-require-primary-key=on",
+                "--default-time-zone=+05:45");
+        JdbcTemplate root = new JdbcTemplate(new DriverManagerDataSource(asRoot));
+        root.execute("create user shop identified with caching_sha2_password by 'secret'");
+        root.execute("grant all on *.* to shop");
+        return free;
+    }
+}
