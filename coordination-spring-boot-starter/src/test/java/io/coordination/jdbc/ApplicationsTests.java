@@ -20,11 +20,10 @@ import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Two applications with tables of the same name in one database. */
 @ParameterizedClass
-@EnumSource(RealDatabase.class)
+@StoreSource
 class ApplicationsTests {
 
     private static final String ADDED = ",\n    application varchar(255)";

@@ -27,10 +27,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 @ParameterizedClass
-@EnumSource(StoreAtHand.Kind.class)
+@StoreSource({"H2", "POSTGRESQL", "MARIADB", "MYSQL", "REDIS", "JEDIS", "REDIS_CLUSTER", "JEDIS_CLUSTER"})
 @Timeout(120)
 class BatchesTests {
 

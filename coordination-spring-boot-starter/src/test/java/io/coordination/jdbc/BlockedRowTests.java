@@ -15,13 +15,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** An operator has changed the row of one lock, and has not committed. */
 @ParameterizedClass
-@EnumSource(RealDatabase.class)
+@StoreSource
 @Timeout(120)
 class BlockedRowTests {
 

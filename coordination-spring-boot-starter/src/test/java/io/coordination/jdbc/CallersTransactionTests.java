@@ -36,14 +36,22 @@ import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionException;
 
 /** What we write in a database, from each place from which an application may call us. */
 @ParameterizedClass(name = "{0}, auto-commit {1}")
-@CsvSource({"H2, true", "H2, false", "POSTGRESQL, true", "POSTGRESQL, false", "MARIADB, true", "MARIADB, false"})
+@StoreSource({
+    "H2, true",
+    "H2, false",
+    "POSTGRESQL, true",
+    "POSTGRESQL, false",
+    "MARIADB, true",
+    "MARIADB, false",
+    "MYSQL, true",
+    "MYSQL, false"
+})
 class CallersTransactionTests {
 
     /**

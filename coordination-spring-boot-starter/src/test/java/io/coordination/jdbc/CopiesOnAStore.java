@@ -16,7 +16,7 @@ import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
-/** Copies of one application on a real store: H2, POSTGRESQL, MARIADB or REDIS. They end with each test. */
+/** Copies of one application on a real store: H2, POSTGRESQL, MARIADB, MYSQL or REDIS. They end with each test. */
 public final class CopiesOnAStore implements AfterEachCallback {
     public final String application = "shop-" + UUID.randomUUID();
     public final List<ConfigurableApplicationContext> running = new ArrayList<>();

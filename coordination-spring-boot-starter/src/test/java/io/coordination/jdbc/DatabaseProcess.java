@@ -17,7 +17,8 @@ import org.springframework.util.FileSystemUtils;
 final class DatabaseProcess {
 
     /** Databases refuse to run as root. */
-    private static final List<String> AS_NOBODY = List.of("setpriv", "--reuid=nobody", "--regid=65534", "--clear-groups");
+    private static final List<String> AS_NOBODY =
+            List.of("setpriv", "--reuid=nobody", "--regid=65534", "--clear-groups");
 
     private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
 

@@ -20,11 +20,10 @@ import io.coordination.time.Moment;
 import java.time.Duration;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.mariadb.jdbc.MariaDbDataSource;
-import org.postgresql.ds.PGSimpleDataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -37,44 +36,46 @@ class DatabaseSettingsTests {
     private final Resource seat = Resource.of("seat", UUID.randomUUID().toString());
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "preferQueryMode=simple",
-                "stringtype=unspecified",
-                "prepareThreshold=-1",
-                "autosave=always",
-                "options=-c%20default_transaction_isolation=serializable",
-                "options=-c%20standard_conforming_strings=off",
-                "options=-c%20timezone=Asia/Kolkata%20-c%20datestyle=German"
-            })
-    void ofPostgres(String setting) throws Exception {
-        String url = ((PGSimpleDataSource) RealDatabase.POSTGRESQL.unpooled()).getURL();
-        everythingWorks(new DriverManagerDataSource(url + "&user=postgres&" + setting));
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "sessionVariables=sql_mode='ANSI'",
-                "sessionVariables=sql_mode=''",
-                "sessionVariables=time_zone='+05:30'",
-                "sessionVariables=tx_isolation='SERIALIZABLE'",
-                "sessionVariables=innodb_snapshot_isolation=on",
-                "useServerPrepStmts=true",
-                "allowMultiQueries=true",
-                "rewriteBatchedStatements=true"
-            })
-    void ofMariaDb(String setting) throws Exception {
-        String url = ((MariaDbDataSource) RealDatabase.MARIADB.unpooled()).getUrl();
-        everythingWorks(new DriverManagerDataSource(url + "&" + setting));
+    @StoreSource({
+        "POSTGRESQL, preferQueryMode=simple",
+        "POSTGRESQL, stringtype=unspecified",
+        "POSTGRESQL, prepareThreshold=-1",
+        "POSTGRESQL, autosave=always",
+        "POSTGRESQL, options=-c%20default_transaction_isolation=serializable",
+        "POSTGRESQL, options=-c%20standard_conforming_strings=off",
+        "POSTGRESQL, options=-c%20timezone=Asia/Kolkata%20-c%20datestyle=German",
+        "MARIADB, sessionVariables=sql_mode='ANSI'",
+        "MARIADB, sessionVariables=sql_mode=''",
+        "MARIADB, sessionVariables=time_zone='+05:30'",
+        "MARIADB, sessionVariables=tx_isolation='SERIALIZABLE'",
+        "MARIADB, sessionVariables=innodb_snapshot_isolation=on",
+        "MARIADB, useServerPrepStmts=true",
+        "MARIADB, allowMultiQueries=true",
+        "MARIADB, rewriteBatchedStatements=true",
+        "MYSQL, sessionVariables=sql_mode='ANSI'",
+        "MYSQL, sessionVariables=sql_mode=''",
+        "MYSQL, sessionVariables=sql_mode='NO_BACKSLASH_ESCAPES'",
+        "MYSQL, sessionVariables=transaction_isolation='SERIALIZABLE'",
+        "MYSQL, sessionVariables=sql_safe_updates=1",
+        "MYSQL, connectionTimeZone=-08:00&forceConnectionTimeZoneToSession=true",
+        "MYSQL, connectionCollation=utf8mb4_unicode_ci",
+        "MYSQL, characterEncoding=latin1",
+        "MYSQL, sslMode=REQUIRED",
+        "MYSQL, useServerPrepStmts=true&cachePrepStmts=true&useLocalSessionState=true",
+        "MYSQL, useCursorFetch=true&defaultFetchSize=10",
+        "MYSQL, allowMultiQueries=true",
+        "MYSQL, compensateOnDuplicateKeyUpdateCounts=true"
+    })
+    void ofServers(RealDatabase database, String setting) throws Exception {
+        everythingWorks(new DriverManagerDataSource(database.url() + "&" + setting));
     }
 
     /** MariaDB then changes all columns at once, or takes an empty text for null. */
     @ParameterizedTest
     @ValueSource(strings = {"SIMULTANEOUS_ASSIGNMENT", "ORACLE", "EMPTY_STRING_IS_NULL"})
     void thatChangeWhatALockMeansAreRefused(String mode) throws Exception {
-        String url = ((MariaDbDataSource) RealDatabase.MARIADB.unpooled()).getUrl();
-        DataSource data = new DriverManagerDataSource(url + "&sessionVariables=sql_mode='" + mode + "'");
+        DataSource data =
+                new DriverManagerDataSource(RealDatabase.MARIADB.url() + "&sessionVariables=sql_mode='" + mode + "'");
         everythingButLocksWorks(data);
         LockTable table = StoppedClock.newTable(RealDatabase.MARIADB.dataSource());
 
@@ -110,9 +111,10 @@ class DatabaseSettingsTests {
     }
 
     @Test
+    @Tag("servers")
     void grantsWaitForTheDiskWhateverPostgresqlIsSetTo() {
-        DataSource data = new DriverManagerDataSource(((PGSimpleDataSource) RealDatabase.POSTGRESQL.unpooled()).getURL()
-                + "&user=postgres&options=-c%20synchronous_commit=off");
+        DataSource data =
+                new DriverManagerDataSource(RealDatabase.POSTGRESQL.url() + "&options=-c%20synchronous_commit=off");
         LockTable table = StoppedClock.newTable(data);
         JdbcTemplate jdbc = new JdbcTemplate(data);
         jdbc.execute(
@@ -129,9 +131,10 @@ class DatabaseSettingsTests {
         assertThat(warning(data)).isNull();
     }
 
-    @Test
-    void commitsOfMariaDbThatDoNotWaitForTheDiskAreReported() {
-        assertThat(warning(RealDatabase.MARIADB.dataSource())).contains("innodb_flush_log_at_trx_commit is 0");
+    @ParameterizedTest
+    @StoreSource({"MARIADB", "MYSQL"})
+    void commitsThatDoNotWaitForTheDiskAreReported(RealDatabase database) {
+        assertThat(warning(database.dataSource())).contains("innodb_flush_log_at_trx_commit is 0");
     }
 
     private static String warning(DataSource data) {

@@ -110,7 +110,8 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
                     .forEach(script -> RealDatabase.run(
                             database.dataSource(), script, sql -> sql.replace(OutboxTable.DEFAULT_NAME, table.name())));
             new JdbcTemplate(database.dataSource())
-                    .execute("create table logged_shipment (application varchar(40), name varchar(40))");
+                    .execute("create table logged_shipment (application varchar(40), name varchar(40)"
+                            + MySql.HIDDEN_KEY + ")");
         }
     }
 

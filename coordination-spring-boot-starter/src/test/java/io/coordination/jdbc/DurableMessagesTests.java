@@ -49,7 +49,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -60,7 +59,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** Messages that are written in the transaction of their caller, and sent after its commit whoever is there then. */
 @Timeout(120)
 @ParameterizedClass
-@EnumSource(RealDatabase.class)
+@StoreSource
 class DurableMessagesTests {
 
     private static final String TOPIC = "sales";

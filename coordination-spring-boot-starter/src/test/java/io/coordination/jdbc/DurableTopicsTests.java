@@ -35,13 +35,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 
 /** Durable messages stay until each registered listener has handled them, on each database. */
 @Timeout(120)
 @ParameterizedClass
-@EnumSource(RealDatabase.class)
+@StoreSource
 class DurableTopicsTests {
 
     @RegisterExtension

@@ -22,6 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.postgresql.PGConnection;
@@ -31,6 +32,7 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** Three instances on PostgreSQL, and a role without rights that listens. No instance polls, so only wake-ups tell it of a lock. */
 @Timeout(120)
+@Tag("servers")
 class EncryptedWakeUpsTests {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -20,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -30,6 +31,7 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /** A connection to another database of the server accepts LISTEN and gets nothing, like one through a pooler. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("servers")
 class FallbackMailboxTests {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -36,7 +35,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 /** What the database rolls back, or refuses, leaves nothing half done. */
 @Timeout(60)
 @ParameterizedClass
-@EnumSource(RealDatabase.class)
+@StoreSource
 class GivenUpTransactionTests {
 
     private final RealDatabase database;

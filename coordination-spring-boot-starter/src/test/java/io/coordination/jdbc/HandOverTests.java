@@ -16,11 +16,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Ten instances wait for one lock, and ask again only when they are woken. */
 @ParameterizedClass
-@EnumSource(names = {"H2", "POSTGRESQL", "MARIADB", "REDIS", "REDIS_CLUSTER"})
+@StoreSource({"H2", "POSTGRESQL", "MARIADB", "MYSQL", "REDIS", "REDIS_CLUSTER"})
 @Timeout(120)
 class HandOverTests {
 

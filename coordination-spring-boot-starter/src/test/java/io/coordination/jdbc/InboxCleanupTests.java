@@ -17,13 +17,12 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 
 @Timeout(120)
 @ParameterizedClass
-@EnumSource(RealDatabase.class)
+@StoreSource
 class InboxCleanupTests {
 
     private static final AtomicInteger NUMBERS = new AtomicInteger();

@@ -21,7 +21,6 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -29,7 +28,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 @Timeout(120)
 @ParameterizedClass
-@EnumSource(RealDatabase.class)
+@StoreSource
 class JdbcInboxTests {
 
     private static final String BOARD = "board";
@@ -189,6 +188,8 @@ class JdbcInboxTests {
                 "select count(*) from information_schema.sessions where session_id <> session_id()"
                         + " and executing_statement like '%coordination_inbox%'";
             case POSTGRESQL -> "select count(*) from pg_locks where not granted";
+            case MYSQL ->
+                "select count from information_schema.innodb_metrics where name = 'lock_row_lock_current_waits'";
             case MARIADB ->
                 "select variable_value from information_schema.global_status"
                         + " where variable_name = 'INNODB_ROW_LOCK_CURRENT_WAITS'";

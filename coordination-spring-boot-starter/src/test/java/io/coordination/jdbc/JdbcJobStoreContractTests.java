@@ -15,11 +15,10 @@ import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 @ParameterizedClass
-@EnumSource(RealDatabase.class)
+@StoreSource
 class JdbcJobStoreContractTests extends JobStoreContract {
 
     private static final List<String> JOB = List.of("invoices");

@@ -2,34 +2,18 @@ package io.coordination.jdbc;
 
 import io.coordination.test.LeaseStoreContract;
 import io.coordination.test.StoreUnderTest;
-import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 
-class JdbcLeaseStoreContractTests {
+@ParameterizedClass
+@StoreSource
+class JdbcLeaseStoreContractTests extends LeaseStoreContract {
 
-    @Nested
-    class InH2 extends LeaseStoreContract {
+    @Parameter
+    RealDatabase database;
 
-        @Override
-        protected StoreUnderTest newStore() {
-            return StoppedClock.in(RealDatabase.H2);
-        }
-    }
-
-    @Nested
-    class InPostgres extends LeaseStoreContract {
-
-        @Override
-        protected StoreUnderTest newStore() {
-            return StoppedClock.in(RealDatabase.POSTGRESQL);
-        }
-    }
-
-    @Nested
-    class InMariaDb extends LeaseStoreContract {
-
-        @Override
-        protected StoreUnderTest newStore() {
-            return StoppedClock.in(RealDatabase.MARIADB);
-        }
+    @Override
+    protected StoreUnderTest newStore() {
+        return StoppedClock.in(database);
     }
 }

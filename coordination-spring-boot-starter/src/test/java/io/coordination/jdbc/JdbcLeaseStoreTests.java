@@ -22,7 +22,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -31,7 +30,7 @@ import org.springframework.transaction.TransactionStatus;
 
 /** By the real clock of each database. */
 @ParameterizedClass
-@EnumSource(RealDatabase.class)
+@StoreSource
 class JdbcLeaseStoreTests {
 
     private static final Resource SEAT = Resource.of("seat", "12");
@@ -153,7 +152,7 @@ class JdbcLeaseStoreTests {
             set.execute(
                     switch (database) {
                         // Its names are tables that have to be loaded first
-                        case MARIADB -> "set time_zone = '" + offset(zone) + "'";
+                        case MARIADB, MYSQL -> "set time_zone = '" + offset(zone) + "'";
                         default -> "set time zone '" + zone + "'";
                     });
         }

@@ -2,34 +2,18 @@ package io.coordination.jdbc;
 
 import io.coordination.test.LockManagerContract;
 import io.coordination.test.StoreUnderTest;
-import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 
-class JdbcLockManagerContractTests {
+@ParameterizedClass
+@StoreSource
+class JdbcLockManagerContractTests extends LockManagerContract {
 
-    @Nested
-    class InH2 extends LockManagerContract {
+    @Parameter
+    RealDatabase database;
 
-        @Override
-        protected StoreUnderTest newStore() {
-            return StoppedClock.in(RealDatabase.H2);
-        }
-    }
-
-    @Nested
-    class InPostgres extends LockManagerContract {
-
-        @Override
-        protected StoreUnderTest newStore() {
-            return StoppedClock.in(RealDatabase.POSTGRESQL);
-        }
-    }
-
-    @Nested
-    class InMariaDb extends LockManagerContract {
-
-        @Override
-        protected StoreUnderTest newStore() {
-            return StoppedClock.in(RealDatabase.MARIADB);
-        }
+    @Override
+    protected StoreUnderTest newStore() {
+        return StoppedClock.in(database);
     }
 }

@@ -18,110 +18,87 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-class JdbcMinimumHoldTests {
+@ParameterizedClass
+@StoreSource
+class JdbcMinimumHoldTests extends MinimumHoldCases {
 
-    @Nested
-    class InH2 extends InDatabase {
-        InH2() {
-            super(RealDatabase.H2);
-        }
+    private static final long START = 1_700_000_000_000_000L;
+    private static final Duration LEASE = Duration.ofSeconds(30);
+    private static final Ticket TICKET = new Ticket(1, new ProcessId("box-c", 1));
+
+    private final RealDatabase database;
+    private final LockTable table;
+
+    JdbcMinimumHoldTests(RealDatabase database) {
+        this.database = database;
+        this.table = StoppedClock.newTable(database.dataSource());
     }
 
-    @Nested
-    class InPostgres extends InDatabase {
-        InPostgres() {
-            super(RealDatabase.POSTGRESQL);
-        }
+    @Override
+    protected StoreUnderTest newStore() {
+        return StoppedClock.in(database, table);
     }
 
-    @Nested
-    class InMariaDb extends InDatabase {
-        InMariaDb() {
-            super(RealDatabase.MARIADB);
-        }
+    @Override
+    protected void endHoldOfNewsletter() {
+        String statement = """
+                update coordination_lock set owner = '', lease_until = 0
+                where lock_name = 'newsletter' and lock_key = '' and owner like 'box-a/%'""";
+        assertThat(new JdbcTemplate(database.dataSource())
+                        .update(statement.replace(LockTable.DEFAULT_NAME, table.name())))
+                .isOne();
     }
 
-    abstract static class InDatabase extends MinimumHoldCases {
+    @Override
+    protected void assertNewsletterIsNotRemoved(Moment now) throws SQLException {
+        assertThat(storeAt(now.micros() + TimeUnit.DAYS.toMicros(364)).sweep(Duration.ofDays(1)))
+                .isZero();
+    }
 
-        private static final long START = 1_700_000_000_000_000L;
-        private static final Duration LEASE = Duration.ofSeconds(30);
-        private static final Ticket TICKET = new Ticket(1, new ProcessId("box-c", 1));
+    @Test
+    void theHoldOfOnePermitDoesNotReachAnotherOfTheSameTicket() throws Exception {
+        Resource held = Resource.of("exports", "0");
+        Resource other = Resource.of("exports", "1");
+        JdbcLeaseStore store = storeAt(START);
+        store.acquire(request(held, LEASE));
+        store.acquire(request(other, LEASE));
 
-        private final RealDatabase database;
-        private final LockTable table;
+        store.batches()
+                .renew(List.of(request(held, LockOptions.LONGEST), request(other, LEASE)))
+                .forEach(CompletableFuture::join);
 
-        InDatabase(RealDatabase database) {
-            this.database = database;
-            this.table = StoppedClock.newTable(database.dataSource());
-        }
+        assertThat(storeAt(START + TimeUnit.SECONDS.toMicros(31)).free(List.of(held, other)))
+                .containsExactly(other);
+    }
 
-        @Override
-        protected StoreUnderTest newStore() {
-            return StoppedClock.in(database, table);
-        }
+    @Test
+    void eachHoldOfAFullBatchHasItsOwnLength() throws Exception {
+        List<LeaseRequest> holds = IntStream.range(0, LeaseBatches.MAXIMUM_SIZE)
+                .mapToObj(tenant -> request(Resource.named("billing-" + tenant), Duration.ofHours(tenant + 1)))
+                .toList();
+        List<Resource> locks = holds.stream().map(LeaseRequest::resource).toList();
+        LeaseBatches batches = storeAt(START).batches();
+        batches.acquire(locks.stream().map(lock -> request(lock, LEASE)).toList())
+                .forEach(CompletableFuture::join);
 
-        @Override
-        protected void endHoldOfNewsletter() {
-            String statement = """
-                    update coordination_lock set owner = '', lease_until = 0
-                    where lock_name = 'newsletter' and lock_key = '' and owner like 'box-a/%'""";
-            assertThat(new JdbcTemplate(database.dataSource())
-                            .update(statement.replace(LockTable.DEFAULT_NAME, table.name())))
-                    .isOne();
-        }
+        batches.renew(holds).forEach(CompletableFuture::join);
 
-        @Override
-        protected void assertNewsletterIsNotRemoved(Moment now) throws SQLException {
-            assertThat(storeAt(now.micros() + TimeUnit.DAYS.toMicros(364)).sweep(Duration.ofDays(1)))
-                    .isZero();
-        }
+        assertThat(storeAt(START + TimeUnit.HOURS.toMicros(600)).free(locks)).isEqualTo(locks.subList(0, 600));
+    }
 
-        @Test
-        void theHoldOfOnePermitDoesNotReachAnotherOfTheSameTicket() throws Exception {
-            Resource held = Resource.of("exports", "0");
-            Resource other = Resource.of("exports", "1");
-            JdbcLeaseStore store = storeAt(START);
-            store.acquire(request(held, LEASE));
-            store.acquire(request(other, LEASE));
+    private JdbcLeaseStore storeAt(long micros) {
+        return new JdbcLeaseStore(
+                StoppedClock.withTime(database.dataSource(), Long.toString(micros)),
+                table,
+                Duration.ofSeconds(60),
+                null);
+    }
 
-            store.batches()
-                    .renew(List.of(request(held, LockOptions.LONGEST), request(other, LEASE)))
-                    .forEach(CompletableFuture::join);
-
-            assertThat(storeAt(START + TimeUnit.SECONDS.toMicros(31)).free(List.of(held, other)))
-                    .containsExactly(other);
-        }
-
-        @Test
-        void eachHoldOfAFullBatchHasItsOwnLength() throws Exception {
-            List<LeaseRequest> holds = IntStream.range(0, LeaseBatches.MAXIMUM_SIZE)
-                    .mapToObj(tenant -> request(Resource.named("billing-" + tenant), Duration.ofHours(tenant + 1)))
-                    .toList();
-            List<Resource> locks = holds.stream().map(LeaseRequest::resource).toList();
-            LeaseBatches batches = storeAt(START).batches();
-            batches.acquire(locks.stream().map(lock -> request(lock, LEASE)).toList())
-                    .forEach(CompletableFuture::join);
-
-            batches.renew(holds).forEach(CompletableFuture::join);
-
-            assertThat(storeAt(START + TimeUnit.HOURS.toMicros(600)).free(locks))
-                    .isEqualTo(locks.subList(0, 600));
-        }
-
-        private JdbcLeaseStore storeAt(long micros) {
-            return new JdbcLeaseStore(
-                    StoppedClock.withTime(database.dataSource(), Long.toString(micros)),
-                    table,
-                    Duration.ofSeconds(60),
-                    null);
-        }
-
-        private static LeaseRequest request(Resource resource, Duration lease) {
-            return new LeaseRequest(resource, TICKET, lease, new Holder(TICKET.owner(), "test"), new Moment(0, 0));
-        }
+    private static LeaseRequest request(Resource resource, Duration lease) {
+        return new LeaseRequest(resource, TICKET, lease, new Holder(TICKET.owner(), "test"), new Moment(0, 0));
     }
 }

@@ -2,34 +2,18 @@ package io.coordination.jdbc;
 
 import io.coordination.test.PermitContract;
 import io.coordination.test.StoreUnderTest;
-import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 
-class JdbcPermitContractTests {
+@ParameterizedClass
+@StoreSource
+class JdbcPermitContractTests extends PermitContract {
 
-    @Nested
-    class InH2 extends PermitContract {
+    @Parameter
+    RealDatabase database;
 
-        @Override
-        protected StoreUnderTest newStore() {
-            return StoppedClock.in(RealDatabase.H2);
-        }
-    }
-
-    @Nested
-    class InPostgres extends PermitContract {
-
-        @Override
-        protected StoreUnderTest newStore() {
-            return StoppedClock.in(RealDatabase.POSTGRESQL);
-        }
-    }
-
-    @Nested
-    class InMariaDb extends PermitContract {
-
-        @Override
-        protected StoreUnderTest newStore() {
-            return StoppedClock.in(RealDatabase.MARIADB);
-        }
+    @Override
+    protected StoreUnderTest newStore() {
+        return StoppedClock.in(database);
     }
 }

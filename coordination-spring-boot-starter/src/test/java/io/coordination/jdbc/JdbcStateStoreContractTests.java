@@ -6,10 +6,9 @@ import java.util.EnumMap;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 @ParameterizedClass
-@EnumSource(RealDatabase.class)
+@StoreSource
 class JdbcStateStoreContractTests extends SharedStateStoreContract {
 
     private static final Map<RealDatabase, SharedStateStore> STORES = new EnumMap<>(RealDatabase.class);

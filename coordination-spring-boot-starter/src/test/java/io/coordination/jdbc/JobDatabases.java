@@ -2,7 +2,6 @@ package io.coordination.jdbc;
 
 import java.util.HashMap;
 import java.util.Map;
-import org.mariadb.jdbc.MariaDbDataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -13,7 +12,7 @@ public final class JobDatabases {
 
     private JobDatabases() {}
 
-    /** Returns the address with the user, for H2, POSTGRESQL or MARIADB. */
+    /** Returns the address with the user, for H2, POSTGRESQL, MARIADB or MYSQL. */
     public static synchronized String url(String database) {
         return URLS.computeIfAbsent(database, name -> create(RealDatabase.valueOf(name)));
     }
@@ -26,6 +25,6 @@ public final class JobDatabases {
         if (database.unpooled() instanceof PGSimpleDataSource postgres) {
             return "jdbc:postgresql://localhost:" + postgres.getPortNumbers()[0] + "/jobs?user=postgres";
         }
-        return ((MariaDbDataSource) database.unpooled()).getUrl().replace("/coordination", "/jobs");
+        return database.url().replace("/coordination", "/jobs");
     }
 }

@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
@@ -44,7 +43,7 @@ class LocksUnderLoadTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"H2", "POSTGRESQL", "MARIADB", "REDIS"})
+    @StoreSource({"H2", "POSTGRESQL", "MARIADB", "MYSQL", "REDIS"})
     void callsInTurnAndTransactionsThatFillThePoolAreAllServed(String store) throws Exception {
         List<ConfigurableApplicationContext> both = Stream.of("a", "b")
                 .map(node -> copies.start(store, List.of(Shop.class), "--coordination.node-id=" + node))

@@ -9,7 +9,11 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 /** The installed MySQL, which starts once and ends with the JVM. Only system tests may use it, with Connector/J on the class path. */
 public final class MySql {
 
-    private static final String URL = "jdbc:mysql://127.0.0.1:%d/%s?sslMode=DISABLED&allowPublicKeyRetrieval=true&%s";
+    /** Ends the columns of a test's table that has no primary key, which this server requires. Other databases skip it. */
+    public static final String HIDDEN_KEY = " /*!80023 , id serial invisible primary key */";
+
+    private static final String SERVER = "jdbc:mysql://127.0.0.1:%d/";
+    private static final String OPTIONS = "?sslMode=DISABLED&allowPublicKeyRetrieval=true";
 
     private static int port;
 
@@ -17,12 +21,12 @@ public final class MySql {
 
     /** Returns the URL of a database, with user and password. The first connection creates the database. */
     public static String url(String database) {
-        return url(port(), database);
+        return urlPattern(database).formatted(port());
     }
 
-    /** @param port of the server, or of a wire that leads to it */
-    public static String url(int port, String database) {
-        return URL.formatted(port, database, "user=shop&password=secret&createDatabaseIfNotExist=true");
+    /** The same URL with {@code %d} for the port, so that it can lead through a wire. */
+    public static String urlPattern(String database) {
+        return SERVER + database + OPTIONS + "&user=shop&password=secret&createDatabaseIfNotExist=true";
     }
 
     public static synchronized int port() {
@@ -40,7 +44,7 @@ public final class MySql {
         String noFlush = "--innodb-flush-method=nosync";
         process.initialize(mysqld, "--no-defaults", "--initialize-insecure", data, noFlush);
         int free = FreePort.find();
-        String asRoot = URL.formatted(free, "", "user=root");
+        String asRoot = SERVER.formatted(free) + OPTIONS + "&user=root";
         process.start(
                 asRoot,
                 mysqld,

@@ -18,14 +18,21 @@ import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Tables whose columns cannot hold every name. Names that look the same there are still apart. */
+@ParameterizedClass
+@StoreSource({"MARIADB", "MYSQL"})
 class NarrowTablesTests {
 
     private static final List<Resource> CITIES = List.of(Resource.of("city", "Łódź"), Resource.of("city", "Ąódź"));
 
-    private final DataSource data = RealDatabase.MARIADB.dataSource();
+    private final DataSource data;
+
+    NarrowTablesTests(RealDatabase database) {
+        data = database.dataSource();
+    }
 
     @BeforeEach
     void createTables() {

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -38,7 +37,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** Listeners that run once for the application, on each database. */
 @Timeout(120)
 @ParameterizedClass
-@EnumSource(RealDatabase.class)
+@StoreSource
 class OncePerApplicationTests {
 
     @RegisterExtension

@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ReacquireTests {
     private static final ProcessId SELF = new ProcessId("a", 1);
@@ -38,7 +37,7 @@ class ReacquireTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"H2", "POSTGRESQL", "MARIADB", "REDIS"})
+    @StoreSource({"H2", "POSTGRESQL", "MARIADB", "MYSQL", "REDIS"})
     void onlyTheHolderTakesALockAgainAndOnlyIfNoOtherWaits(String kind) throws Exception {
         BlockingLeaseStore store = store(kind);
         assertThat(store.reacquire(request(1).ticket(), request(2)))

@@ -1,19 +1,21 @@
 package io.coordination.jdbc;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
+import org.mariadb.jdbc.MariaDbDataSource;
+import org.postgresql.ds.PGSimpleDataSource;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
-/** The databases that the product supports, each started when a test needs it. */
+/** The databases that the product supports, each started when a test needs it. {@link StoreSource} chooses those of this run. */
 enum RealDatabase {
     H2 {
         @Override
@@ -26,17 +28,19 @@ enum RealDatabase {
     POSTGRESQL {
         @Override
         DataSource create() {
-            try {
-                return EmbeddedPostgres.builder().start().getPostgresDatabase();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            return Postgres.start();
         }
     },
     MARIADB {
         @Override
         DataSource create() {
             return MariaDb.start();
+        }
+    },
+    MYSQL {
+        @Override
+        DataSource create() {
+            return new DriverManagerDataSource(MySql.url("coordination"));
         }
     };
 
@@ -52,7 +56,9 @@ enum RealDatabase {
             pool.setDataSource(database);
             run(pool, FenceTable.SCRIPT, UnaryOperator.identity());
             run(pool, InboxTable.SCRIPT, UnaryOperator.identity());
-            String id = this == MARIADB ? "bigint not null auto_increment" : "bigint generated always as identity";
+            String id = this == MARIADB || this == MYSQL
+                    ? "bigint not null auto_increment"
+                    : "bigint generated always as identity";
             new JdbcTemplate(pool)
                     .execute("create table sale (id " + id
                             + " primary key, seat varchar(600) not null, token bigint not null)");
@@ -63,6 +69,16 @@ enum RealDatabase {
     /** Connections that nobody uses afterwards, for settings that others must not have. */
     DataSource unpooled() {
         return ((HikariDataSource) dataSource()).getDataSource();
+    }
+
+    /** The address with the user. Further options may follow, except on H2 each after an {@code &}. */
+    String url() {
+        return switch (this) {
+            case H2 -> ((JdbcDataSource) unpooled()).getURL();
+            case POSTGRESQL -> ((PGSimpleDataSource) unpooled()).getURL() + "&user=postgres";
+            case MARIADB -> ((MariaDbDataSource) unpooled()).getUrl();
+            case MYSQL -> ((DriverManagerDataSource) unpooled()).getUrl();
+        };
     }
 
     /** @param change of the script */

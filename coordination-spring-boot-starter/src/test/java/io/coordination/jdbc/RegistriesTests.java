@@ -19,8 +19,6 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.data.redis.core.StringRedisTemplate;
@@ -66,7 +64,7 @@ class RegistriesTests {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @StoreSource
     void unreadableRowsAreSkipped(RealDatabase kind, CapturedOutput output) {
         JdbcRegistry registry = inDatabase(kind.dataSource());
         List<String> changes = List.of(
@@ -125,7 +123,7 @@ class RegistriesTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"H2", "POSTGRESQL", "MARIADB", "REDIS"})
+    @StoreSource({"H2", "POSTGRESQL", "MARIADB", "MYSQL", "REDIS"})
     void oneClaimantHasANodeIdUntilItReleasesItOrItExpires(String store) {
         NodeIdReservations reservations = store.equals("REDIS")
                 ? inRedis()

@@ -29,7 +29,7 @@ final class StoppedClock {
         DataSource pool = database.dataSource();
         String clock = "clock_" + NUMBERS.incrementAndGet();
         JdbcTemplate jdbc = new JdbcTemplate(pool);
-        jdbc.execute("create table " + clock + " (micros bigint not null)");
+        jdbc.execute("create table " + clock + " (micros bigint not null" + MySql.HIDDEN_KEY + ")");
         jdbc.update("insert into " + clock + " values (0)");
         SharedWakeUps[] linked = new SharedWakeUps[1];
         linked[0] = new SharedWakeUps(new ProcessId("test", 1), text -> linked[0].received(text));

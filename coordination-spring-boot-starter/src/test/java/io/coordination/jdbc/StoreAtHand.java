@@ -40,6 +40,7 @@ final class StoreAtHand {
         H2,
         POSTGRESQL,
         MARIADB,
+        MYSQL,
         REDIS,
         JEDIS,
         REDIS_CLUSTER,

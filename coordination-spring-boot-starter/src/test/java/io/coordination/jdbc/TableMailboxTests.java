@@ -9,12 +9,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class TableMailboxTests {
 
     @ParameterizedTest
-    @EnumSource
+    @StoreSource
     void aBacklogIsReadInPartsAndHoldsUpNoOtherSender(RealDatabase kind) {
         DataSource database = kind.dataSource();
         RealDatabase.run(database, MailboxTable.SCRIPT, sql -> sql);

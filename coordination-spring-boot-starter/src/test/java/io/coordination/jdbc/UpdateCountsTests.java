@@ -15,8 +15,6 @@ import io.coordination.lock.StaleTokenException;
 import io.coordination.lock.Ticket;
 import io.coordination.state.StoredState;
 import io.coordination.time.Moment;
-import java.sql.Connection;
-import java.sql.Driver;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -24,15 +22,16 @@ import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.jdbc.datasource.SimpleDriverDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 
 /** Settings with which a driver counts only the rows that have changed, or does not count the rows of a batch. */
 @ParameterizedClass
-@CsvSource({
+@StoreSource({
     "MARIADB, useAffectedRows=true",
     "MARIADB, useBulkStmts=true&useServerPrepStmts=true",
+    "MYSQL, useAffectedRows=true",
+    "MYSQL, rewriteBatchedStatements=true&useServerPrepStmts=true",
     "POSTGRESQL, reWriteBatchedInserts=true"
 })
 class UpdateCountsTests {
@@ -41,14 +40,8 @@ class UpdateCountsTests {
     private final Resource seat = Resource.of("seat", name);
     private final DataSource data;
 
-    UpdateCountsTests(RealDatabase database, String settings) throws SQLException {
-        try (Connection usual = database.dataSource().getConnection()) {
-            String address = usual.getMetaData().getURL().split("\\?", 2)[0];
-            Driver driver =
-                    database == RealDatabase.MARIADB ? new org.mariadb.jdbc.Driver() : new org.postgresql.Driver();
-            data = new SimpleDriverDataSource(
-                    driver, address + "?" + settings, usual.getMetaData().getUserName(), "");
-        }
+    UpdateCountsTests(RealDatabase database, String settings) {
+        data = new DriverManagerDataSource(database.url() + "&" + settings);
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.coordination.journal;
 
 import com.zaxxer.hikari.HikariDataSource;
-import java.io.IOException;
+import io.coordination.jdbc.MySql;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;
@@ -39,13 +39,14 @@ final class Cluster {
         this.database = database;
         try {
             port = database.start();
-        } catch (IOException | SQLException e) {
+        } catch (SQLException e) {
             throw new IllegalStateException(database + " does not start.", e);
         }
         pool.setJdbcUrl(database.url(port));
         pool.setMaximumPoolSize(2);
         jdbc = new JdbcTemplate(pool);
-        jdbc.execute("create table ticket (order_id varchar(200) not null) /*! character set utf8mb4 */");
+        jdbc.execute("create table ticket (order_id varchar(200) not null" + MySql.HIDDEN_KEY
+                + ") /*! character set utf8mb4 */");
         survivor = start("survivor", beans -> {});
         owner = start("owner", beans -> {});
     }

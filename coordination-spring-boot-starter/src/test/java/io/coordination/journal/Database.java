@@ -1,9 +1,9 @@
 package io.coordination.journal;
 
 import io.coordination.jdbc.MariaDb;
+import io.coordination.jdbc.MySql;
+import io.coordination.jdbc.Postgres;
 import io.coordination.stomp.FreePort;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
 import java.net.URI;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -13,8 +13,8 @@ import org.h2.tools.Server;
 enum Database {
     POSTGRESQL("jdbc:postgresql://localhost:%d/postgres?user=postgres") {
         @Override
-        int start() throws IOException {
-            return EmbeddedPostgres.start().getPort();
+        int start() {
+            return Postgres.start().getPortNumbers()[0];
         }
     },
     MARIADB("jdbc:mariadb://localhost:%d/coordination?user=root&createDatabaseIfNotExist=true") {
@@ -22,6 +22,12 @@ enum Database {
         int start() {
             return URI.create(MariaDb.start().getUrl().substring("jdbc:".length()))
                     .getPort();
+        }
+    },
+    MYSQL(MySql.urlPattern("journal")) {
+        @Override
+        int start() {
+            return MySql.port();
         }
     },
     H2("jdbc:h2:tcp://localhost:%d/mem:journal;USER=sa") {
@@ -42,7 +48,7 @@ enum Database {
     }
 
     /** Returns the port. */
-    abstract int start() throws IOException, SQLException;
+    abstract int start() throws SQLException;
 
     String url(int port) {
         return url.formatted(port);

@@ -1,12 +1,12 @@
 package io.coordination.journal;
 
+import io.coordination.jdbc.StoreSource;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** For cases in which SQL or locking differs. Other tests run on PostgreSQL. */
 @Retention(RetentionPolicy.RUNTIME)
 @ParameterizedTest
-@EnumSource(Database.class)
+@StoreSource
 @interface OnEachDatabase {}

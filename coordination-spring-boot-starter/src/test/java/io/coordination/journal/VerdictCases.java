@@ -3,6 +3,7 @@ package io.coordination.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coordination.jdbc.StoreSource;
 import io.coordination.journal.Script.Gate;
 import io.coordination.journal.Script.Undo;
 import io.coordination.journal.Shop.Order;
@@ -39,7 +40,7 @@ abstract class VerdictCases extends Scenario {
 
     /** The driver of H2 has no network time-out. */
     @ParameterizedTest
-    @EnumSource(names = {"POSTGRESQL", "MARIADB"})
+    @StoreSource({"POSTGRESQL", "MARIADB", "MYSQL"})
     void aCommitWhoseAnswerIsLostCountsAsASuccess(Database database) {
         use(database);
         script.once("owner completes", () -> {

@@ -35,8 +35,7 @@ public final class Program {
     }
 
     private static Stream<Path> candidates(String... names) {
-        String named = Optional.ofNullable(System.getProperty(names[0]))
-                .orElse(System.getenv(variable(names[0])));
+        String named = Optional.ofNullable(System.getProperty(names[0])).orElse(System.getenv(variable(names[0])));
         if (named != null) {
             return Stream.of(Path.of(named));
         }

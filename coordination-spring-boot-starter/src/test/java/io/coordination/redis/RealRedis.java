@@ -1,13 +1,16 @@
 package io.coordination.redis;
 
+import io.coordination.process.ServerProgram;
 import io.coordination.stomp.FreePort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import redis.embedded.RedisServer;
+import redis.embedded.core.RedisServerBuilder;
 
-/** A real Redis, which ends with the tests. */
+/** A real Redis, which ends with the tests. It is Valkey if the installed servers {@linkplain ServerProgram#areInUse are in use}. */
 public final class RealRedis {
 
     private static LettuceConnectionFactory connections;
@@ -20,7 +23,7 @@ public final class RealRedis {
         if (connections == null) {
             try {
                 int port = FreePort.find();
-                RedisServer server = new RedisServer(port);
+                RedisServer server = server(port).build();
                 server.start();
                 Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server)));
                 connections = new LettuceConnectionFactory("localhost", port);
@@ -43,6 +46,19 @@ public final class RealRedis {
             }
         }
         return cluster;
+    }
+
+    /** Prepares a further server, which the caller starts and stops. */
+    static RedisServerBuilder server(int port) throws IOException {
+        RedisServerBuilder server = RedisServer.newRedisServer().port(port);
+        if (!ServerProgram.areInUse()) {
+            return server;
+        }
+        // By default it would save its keys beside the program, and the next server would load them
+        Path folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "valkey");
+        return server.executableProvider(() -> ServerProgram.VALKEY.find().toFile())
+                .setting("dir \"" + folder + "\"")
+                .setting("save \"\"");
     }
 
     private static void stop(RedisServer server) {

@@ -26,8 +26,7 @@ public final class RedisCluster implements AutoCloseable {
      * @param folder for its settings
      */
     public RedisCluster(Path folder) throws IOException {
-        server = RedisServer.newRedisServer()
-                .port(port)
+        server = RealRedis.server(port)
                 .setting("cluster-enabled yes")
                 .setting("cluster-announce-ip 127.0.0.1")
                 .setting("cluster-config-file " + folder.resolve("nodes.conf"))

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -24,6 +25,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 
 @ParameterizedClass
 @EnumSource(RedisJobStoreContractTests.Client.class)
+@Tag("servers")
 class RedisJobStoreContractTests extends JobStoreContract {
 
     enum Client {

@@ -30,6 +30,7 @@ import java.util.Properties;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
@@ -38,6 +39,7 @@ import redis.clients.jedis.Jedis;
 import redis.embedded.RedisServer;
 
 /** A Redis that is emptied, started anew, and has fewer replicas than it should. */
+@Tag("servers")
 class RedisLeaseStoreTests {
 
     private static final Resource SEAT = Resource.of("seat", "12");
@@ -49,7 +51,7 @@ class RedisLeaseStoreTests {
     @BeforeEach
     void start() throws IOException {
         port = FreePort.find();
-        server = new RedisServer(port);
+        server = RealRedis.server(port).build();
         server.start();
         connections = new LettuceConnectionFactory("localhost", port);
         connections.afterPropertiesSet();
@@ -90,8 +92,7 @@ class RedisLeaseStoreTests {
     void aSilentReplicaIsNoticedAlsoIfRedisHasToLoadTheScript() throws IOException {
         try (Wire wire = new Wire(0, port);
                 Jedis admin = new Jedis("localhost", port, 60_000)) {
-            RedisServer replica = RedisServer.newRedisServer()
-                    .port(FreePort.find())
+            RedisServer replica = RealRedis.server(FreePort.find())
                     .slaveOf("localhost", wire.port())
                     .build();
             replica.start();
@@ -110,10 +111,8 @@ class RedisLeaseStoreTests {
 
     @Test
     void aLeaseThatEnoughReplicasKnowOfIsGranted() throws IOException {
-        RedisServer replica = RedisServer.newRedisServer()
-                .port(FreePort.find())
-                .slaveOf("localhost", port)
-                .build();
+        RedisServer replica =
+                RealRedis.server(FreePort.find()).slaveOf("localhost", port).build();
         replica.start();
         try {
             RedisLeaseStore store = new RedisLeaseStore(connections, "test", 1);

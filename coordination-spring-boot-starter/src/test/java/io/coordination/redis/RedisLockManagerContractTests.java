@@ -2,7 +2,9 @@ package io.coordination.redis;
 
 import io.coordination.test.LockManagerContract;
 import io.coordination.test.StoreUnderTest;
+import org.junit.jupiter.api.Tag;
 
+@Tag("servers")
 class RedisLockManagerContractTests extends LockManagerContract {
 
     @Override

@@ -8,8 +8,10 @@ import io.coordination.time.Moment;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
+@Tag("servers")
 class RedisMinimumHoldTests extends MinimumHoldCases {
 
     private final String prefix = "test:" + UUID.randomUUID();

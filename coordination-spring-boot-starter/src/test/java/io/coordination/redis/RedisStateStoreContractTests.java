@@ -4,6 +4,7 @@ import io.coordination.state.SharedStateStore;
 import io.coordination.test.SharedStateStoreContract;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
@@ -13,6 +14,7 @@ import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 /** With both clients of Spring Data Redis. */
 @ParameterizedClass
 @ValueSource(booleans = {false, true})
+@Tag("servers")
 class RedisStateStoreContractTests extends SharedStateStoreContract {
 
     private static final JedisConnectionFactory JEDIS = new JedisConnectionFactory(

@@ -1,0 +1,39 @@
+package io.coordination.jdbc;
+
+import io.coordination.process.ServerProgram;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.params.provider.AnnotationBasedArgumentsProvider;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.ArgumentsSource;
+import org.junit.jupiter.params.support.ParameterDeclarations;
+
+/**
+ * The stores of a parameterized test. {@code mvn verify} runs it on the embedded servers, which do not include MySQL. The system tests run it
+ * again on the {@linkplain ServerProgram installed ones}, which do not include H2 and MariaDB.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+@ArgumentsSource(StoreSource.Provider.class)
+@Tag("servers")
+public @interface StoreSource {
+
+    /** Each text is the name of a store. Further arguments may follow, each after a comma and a space. */
+    String[] value() default {"H2", "POSTGRESQL", "MARIADB", "MYSQL"};
+
+    final class Provider extends AnnotationBasedArgumentsProvider<StoreSource> {
+
+        @Override
+        protected Stream<Arguments> provideArguments(
+                ParameterDeclarations parameters, ExtensionContext context, StoreSource source) {
+            Set<String> ofOtherRun = ServerProgram.areInUse() ? Set.of("H2", "MARIADB") : Set.of("MYSQL");
+            return Stream.of(source.value())
+                    .map(row -> row.split(", "))
+                    .filter(row -> !ofOtherRun.contains(row[0]))
+                    .map(row -> Arguments.of((Object[]) row));
+        }
+    }
+}
