@@ -9,6 +9,7 @@ import io.coordination.causal.MessageSettings;
 import io.coordination.connection.ConnectionStateSynchronizer;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.jdbc.CopiesOnAStore;
+import io.coordination.jdbc.StoreSource;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockOptions;
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -66,7 +66,7 @@ class IdenticalCopiesTests {
 
     /** Each store has its own mailbox. Direct links are the same on all of them. */
     @ParameterizedTest
-    @CsvSource({"POSTGRESQL,direct", "POSTGRESQL,store", "MARIADB,store", "REDIS,store"})
+    @StoreSource({"POSTGRESQL, direct", "POSTGRESQL, store", "MARIADB, store", "MYSQL, store", "REDIS, store"})
     void copiesShareMessagesALeaderAndTheirConnections(String store, String way) {
         for (int i = 0; i < 3; i++) {
             start(store, "--coordination.peers.direct=" + way.equals("direct"));

@@ -2,29 +2,30 @@ package io.coordination.spring.fresh;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.jdbc.MariaDb;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.coordination.jdbc.MySql;
+import io.coordination.jdbc.Postgres;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Servers that start when a test needs them, and end with the JVM. */
 enum Database {
     POSTGRESQL,
-    MARIADB;
+    MARIADB,
+    MYSQL;
 
     @SuppressWarnings("ImmutableEnumChecker")
     private @Nullable DataSource server;
 
     HikariDataSource pool(int size) {
-        try {
-            if (server == null) {
-                server = this == MARIADB
-                        ? MariaDb.start()
-                        : EmbeddedPostgres.start().getPostgresDatabase();
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        if (server == null) {
+            server = switch (this) {
+                case POSTGRESQL -> Postgres.start();
+                case MARIADB -> MariaDb.start();
+                // Hibernate creates tables of collections without a primary key
+                case MYSQL ->
+                    new DriverManagerDataSource(MySql.url("fresh") + "&sessionVariables=sql_require_primary_key=off");
+            };
         }
         HikariDataSource pool = new HikariDataSource();
         pool.setDataSource(server);

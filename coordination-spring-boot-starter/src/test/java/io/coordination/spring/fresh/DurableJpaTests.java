@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.annotation.AtomicOperation;
 import io.coordination.annotation.WithLock;
+import io.coordination.jdbc.StoreSource;
 import io.coordination.journal.DurableOperations;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -21,7 +22,6 @@ import java.util.stream.LongStream;
 import javax.sql.DataSource;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -75,7 +75,7 @@ class DurableJpaTests {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @StoreSource({"POSTGRESQL", "MARIADB", "MYSQL"})
     void theVerdictIsCommittedWithTheEntitiesOrNotAtAll(Database database) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(20);
         try (HikariDataSource pool = database.pool(2);

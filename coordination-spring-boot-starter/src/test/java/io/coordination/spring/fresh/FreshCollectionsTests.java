@@ -3,6 +3,7 @@ package io.coordination.spring.fresh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coordination.jdbc.StoreSource;
 import io.coordination.spring.fresh.Model.Customer;
 import io.coordination.spring.fresh.Model.Payment;
 import io.coordination.spring.fresh.Model.Step;
@@ -18,12 +19,11 @@ import org.hibernate.proxy.HibernateProxy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.dao.OptimisticLockingFailureException;
 
 /** Collections that a request has loaded before its lock. */
 @ParameterizedClass
-@EnumSource(Database.class)
+@StoreSource({"POSTGRESQL", "MARIADB", "MYSQL"})
 @ExtendWith(Bank.Closing.class)
 class FreshCollectionsTests {
 

@@ -3,6 +3,7 @@ package io.coordination.spring.fresh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coordination.jdbc.StoreSource;
 import io.coordination.spring.fresh.Model.Audited;
 import io.coordination.spring.fresh.Model.Box;
 import io.coordination.spring.fresh.Model.Card;
@@ -21,13 +22,12 @@ import org.hibernate.Session;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.transaction.TransactionDefinition;
 
 /** Entities that a request has loaded, and that another instance changes before the request gets its lock. */
 @ParameterizedClass
-@EnumSource(Database.class)
+@StoreSource({"POSTGRESQL", "MARIADB", "MYSQL"})
 @ExtendWith(Bank.Closing.class)
 class FreshEntitiesTests {
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.annotation.WithLock;
+import io.coordination.jdbc.StoreSource;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.LockStatus;
@@ -17,7 +18,6 @@ import org.hibernate.Session;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -125,7 +125,7 @@ class StaleReadWarningsTests {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @StoreSource({"POSTGRESQL", "MARIADB", "MYSQL"})
     void withPlainJdbcOnlyATransactionThatHasReadIsReported(Database database, CapturedOutput log) {
         Bank.on(database); // creates the tables
         try (HikariDataSource pool = database.pool(1);

@@ -44,7 +44,7 @@ final class JobInstances implements AutoCloseable {
     private final List<ConfigurableApplicationContext> started = new ArrayList<>();
     private final List<Wire> wires = new ArrayList<>();
 
-    /** Starts an instance with the store LOCAL, H2, POSTGRESQL, MARIADB or REDIS. Its node id is the next letter. */
+    /** Starts an instance with the store LOCAL, H2, POSTGRESQL, MARIADB, MYSQL or REDIS. Its node id is the next letter. */
     JobInstance start(String store, List<Class<?>> beans, String... properties) {
         String node = String.valueOf((char) ('a' + started.size()));
         SpringApplicationBuilder builder = new SpringApplicationBuilder(beans.toArray(Class<?>[]::new))

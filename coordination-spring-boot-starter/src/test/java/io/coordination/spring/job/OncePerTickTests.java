@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.coordination.annotation.SchedulerLock;
+import io.coordination.jdbc.StoreSource;
 import io.coordination.job.JobRun;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /** Three instances whose schedulers have clocks that differ by ten minutes. No job has a minimum hold. */
@@ -67,7 +67,7 @@ class OncePerTickTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"H2", "POSTGRESQL", "MARIADB", "REDIS"})
+    @StoreSource({"H2", "POSTGRESQL", "MARIADB", "MYSQL", "REDIS"})
     void eachTickRunsOnceWhileInstancesStartAndStop(String store) {
         List<JobInstance> all = Stream.of("-5m", "0s", "5m")
                 .map(skew -> instances.start(store, List.of(Jobs.class), "clock.skew=" + skew))
