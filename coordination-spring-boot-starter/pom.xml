@@ -437,6 +437,7 @@
                     <execution>
                         <id>default-test</id>
                         <configuration>
+                            <excludedGroups>system</excludedGroups>
                             <systemPropertyVariables>
                                 <coordination.test.aspectj>false</coordination.test.aspectj>
                             </systemPropertyVariables>
@@ -450,6 +451,13 @@
     <profiles>
         <profile>
             <id>system</id>
+            <dependencies>
+                <dependency>
+                    <groupId>com.mysql</groupId>
+                    <artifactId>mysql-connector-j</artifactId>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
             <build>
                 <plugins>
                     <plugin>
@@ -476,6 +484,21 @@
                                     </additionalClasspathDependencies>
                                     <systemPropertyVariables>
                                         <coordination.test.aspectj>true</coordination.test.aspectj>
+                                    </systemPropertyVariables>
+                                </configuration>
+                            </execution>
+                            <execution>
+                                <!-- The tests of stores again, on the MySQL, PostgreSQL and Valkey of this machine -->
+                                <id>installed-servers</id>
+                                <goals>
+                                    <goal>test</goal>
+                                </goals>
+                                <configuration>
+                                    <skipTests>false</skipTests>
+                                    <groups>servers,system</groups>
+                                    <reportNameSuffix>installed-servers</reportNameSuffix>
+                                    <systemPropertyVariables>
+                                        <coordination.test.installed-servers>true</coordination.test.installed-servers>
                                     </systemPropertyVariables>
                                 </configuration>
                             </execution>
