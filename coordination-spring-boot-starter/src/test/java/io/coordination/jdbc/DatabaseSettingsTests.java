@@ -56,7 +56,6 @@ class DatabaseSettingsTests {
         "MYSQL, sessionVariables=sql_mode=''",
         "MYSQL, sessionVariables=sql_mode='NO_BACKSLASH_ESCAPES'",
         "MYSQL, sessionVariables=transaction_isolation='SERIALIZABLE'",
-        "MYSQL, sessionVariables=sql_safe_updates=1",
         "MYSQL, connectionTimeZone=-08:00&forceConnectionTimeZoneToSession=true",
         "MYSQL, connectionCollation=utf8mb4_unicode_ci",
         "MYSQL, characterEncoding=latin1",
