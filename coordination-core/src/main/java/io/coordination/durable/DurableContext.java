@@ -8,13 +8,14 @@ import io.coordination.runtime.Observers;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * All that the listeners of durable topics need on one instance.
  *
- * @param hasTables tells whether the store can be used, and throws while that is unknown
+ * @param tableProblem tells why the store cannot be used and what to do, or is empty if it can; throws while that is unknown
  * @param handlers runs the listeners
  * @param patience how long messages are kept for an instance that is silent, although others have handled them
  * @param retention how long messages are kept on a topic without listeners
@@ -23,7 +24,7 @@ public record DurableContext(
         ProcessId self,
         PayloadCodec codec,
         DurableStore store,
-        BooleanSupplier hasTables,
+        Supplier<Optional<String>> tableProblem,
         Observers<MessageObserver> observers,
         DeadLetters deadLetters,
         Executor handlers,

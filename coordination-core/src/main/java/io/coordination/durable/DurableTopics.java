@@ -39,7 +39,7 @@ public final class DurableTopics {
 
     /** {@return a synchronizer whose subscribers of durable topics read the log} */
     public CrossInstanceSynchronizer around(CrossInstanceSynchronizer broadcast, KeptDeadLetters kept) {
-        if (lacksTables()) {
+        if (topics.lacksTables()) {
             return broadcast;
         }
         kept.include(backlogs);
@@ -48,7 +48,7 @@ public final class DurableTopics {
 
     /** {@return completes when the running messages are handled, and the others know} Stops reading the log, as an instance that ends does. */
     public CompletableFuture<@Nullable Void> pause() {
-        return lacksTables() ? CompletableFuture.completedFuture(null) : topics.pause();
+        return topics.lacksTables() ? CompletableFuture.completedFuture(null) : topics.pause();
     }
 
     /** Ends a pause, if there is one. The listeners go on like those of a new instance. Blocks until they are registered, or the database has failed. */
@@ -61,8 +61,8 @@ public final class DurableTopics {
         return backlogs;
     }
 
-    /** {@return whether the database has said that the tables are missing} Does not block. */
-    public boolean lacksTables() {
-        return topics.lacksTables();
+    /** {@return why the tables cannot be used, and what to do; null unless the database has said so} Does not block. */
+    public @Nullable String tableProblem() {
+        return topics.tableProblem();
     }
 }

@@ -39,6 +39,8 @@ final class LocalTopics {
     /** Null until the database has answered. */
     private volatile @Nullable Boolean hasTables;
 
+    private volatile @Nullable String tableProblem;
+
     private final AtomicBoolean isPaused = new AtomicBoolean();
 
     private volatile long announceAt = Long.MIN_VALUE;
@@ -66,6 +68,11 @@ final class LocalTopics {
         return Boolean.FALSE.equals(hasTables);
     }
 
+    @Nullable
+    String tableProblem() {
+        return tableProblem;
+    }
+
     boolean isKnownToHaveTables() {
         return Boolean.TRUE.equals(hasTables);
     }
@@ -83,7 +90,9 @@ final class LocalTopics {
     boolean hasTables() {
         Boolean known = hasTables;
         if (known == null) {
-            known = context.hasTables().getAsBoolean();
+            Optional<String> problem = context.tableProblem().get();
+            tableProblem = problem.orElse(null);
+            known = problem.isEmpty();
             hasTables = known;
         }
         return known;
@@ -126,8 +135,9 @@ final class LocalTopics {
         if (!hasTables()) {
             all().filter(SharedListener.class::isInstance)
                     .forEach(listener -> log.error(
-                            "The listener \"{}\" gets no messages: the tables of durable topics are missing. Create them, and restart this instance.",
-                            listener.calls().name.name()));
+                            "The listener \"{}\" gets no messages without the tables of durable topics. {} Then restart this instance.",
+                            listener.calls().name.name(),
+                            tableProblem));
             return;
         }
         looking.requestAfter(PAUSE);

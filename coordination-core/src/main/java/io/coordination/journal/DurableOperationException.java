@@ -40,7 +40,7 @@ public final class DurableOperationException extends CoordinationException {
                 : new DurableOperationException(
                         Reason.JOURNAL_UNAVAILABLE,
                         consequence
-                                + ", as the journal of durable operations did not answer. Try again when the database is available.",
+                                + ", as the journal of durable operations is unavailable. The cause says why. Try again when it is available.",
                         failure);
     }
 

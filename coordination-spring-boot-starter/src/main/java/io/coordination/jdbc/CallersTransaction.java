@@ -22,11 +22,13 @@ final class CallersTransaction {
     private final DataSource dataSource;
     private final JdbcTemplate jdbc;
     private final OwnConnections own;
+    private final FeatureTables tables;
 
-    CallersTransaction(DataSource dataSource) {
+    CallersTransaction(DataSource dataSource, FeatureTables tables) {
+        this.tables = tables;
         this.dataSource = KnownDataSources.outsideOfTransactions(dataSource);
         this.jdbc = new JdbcTemplate(this.dataSource, true);
-        this.own = new OwnConnections(this.dataSource, NetworkTimeout.LONG);
+        this.own = new OwnConnections(this.dataSource, NetworkTimeout.LONG, tables);
     }
 
     DataSource dataSource() {
@@ -35,8 +37,8 @@ final class CallersTransaction {
 
     /** Runs statements in this transaction. Meanwhile its connection has a network timeout. */
     <T> T runInside(Function<JdbcTemplate, T> statements) {
-        return Objects.requireNonNull(jdbc.execute(
-                (Connection connection) -> NetworkTimeout.during(connection, () -> statements.apply(jdbc))));
+        return Objects.requireNonNull(jdbc.execute((Connection connection) ->
+                NetworkTimeout.during(connection, () -> tables.explaining(connection, () -> statements.apply(jdbc)))));
     }
 
     /** Runs statements in this transaction, or outside if the thread has none. */

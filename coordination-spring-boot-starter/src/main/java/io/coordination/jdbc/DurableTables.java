@@ -45,6 +45,7 @@ final class DurableTables {
     final String deadLetter;
     final String scope;
 
+    private final FeatureTables all;
     private final OwnConnections own;
     private final OwnConnections bulk;
 
@@ -56,8 +57,9 @@ final class DurableTables {
         key = outbox.name() + "_key";
         deadLetter = outbox.name() + "_dead_letter";
         scope = TableFormat.digest(List.of(outbox.application(), cluster)).substring(0, 32);
-        own = new OwnConnections(connections, TIMEOUT);
-        bulk = new OwnConnections(application, BULK_TIMEOUT);
+        all = FeatureTables.of(outbox);
+        own = new OwnConnections(connections, TIMEOUT, all);
+        bulk = new OwnConnections(application, BULK_TIMEOUT, all);
     }
 
     String id(String... texts) {
@@ -84,20 +86,20 @@ final class DurableTables {
         return of.kind() == Kind.HEAD ? topicId(of.topic()) : id(of.topic(), of.listener(), of.node());
     }
 
-    /** False also for a database or a mode in which the statements would not work. Throws if the database does not answer. */
-    boolean exist() {
+    /** Returns why the tables cannot be used, and what to do; empty if they can. Throws if the database does not answer. */
+    Optional<String> problem() {
         try {
             return own.run(jdbc -> {
                 Dialect.of(jdbc).requireLocks(jdbc);
                 Stream.of(log, cursor, delivery, key, deadLetter)
                         .forEach(table -> jdbc.execute("select 1 from " + table + " where 1 = 0 limit 1"));
-                return true;
+                return Optional.empty();
             });
         } catch (IllegalStateException unsupported) {
-            return false;
+            return Optional.of(String.valueOf(unsupported.getMessage()));
         } catch (DataAccessException failure) {
             if (SqlErrors.isTableUnusable(failure)) {
-                return false;
+                return Optional.of(String.valueOf(all.refusal(failure, "").getMessage()));
             }
             throw failure;
         }

@@ -19,7 +19,6 @@ final class HighWaterMarks {
     /**
      * The layout of the table, and the words for its errors.
      *
-     * @param script that creates the table
      * @param application owner of the rows; empty to share them
      * @param keys the columns of the key
      * @param number the column of the number
@@ -27,8 +26,7 @@ final class HighWaterMarks {
      * @param advice what to do where there is no transaction
      */
     record Layout(
-            String table,
-            String script,
+            FeatureTables table,
             String application,
             List<String> keys,
             String number,
@@ -41,7 +39,7 @@ final class HighWaterMarks {
     private volatile @Nullable TableFormat format;
 
     private HighWaterMarks(DataSource dataSource, Layout layout) {
-        this.transaction = new CallersTransaction(dataSource);
+        this.transaction = new CallersTransaction(dataSource, layout.table());
         this.layout = layout;
     }
 
@@ -74,7 +72,7 @@ final class HighWaterMarks {
     }
 
     String table() {
-        return layout.table();
+        return layout.table().name();
     }
 
     /**
@@ -94,7 +92,7 @@ final class HighWaterMarks {
         try {
             return run(jdbc -> format(jdbc).dialect().raise(jdbc, mark(jdbc, key, number)));
         } catch (DataAccessException e) {
-            throw SqlErrors.explained(e, failure + ": ", layout.table(), layout.script());
+            throw layout.table().refusal(e, failure + ": ");
         }
     }
 
@@ -106,7 +104,7 @@ final class HighWaterMarks {
         List<Object> values = new ArrayList<>(List.of(known.id(key)));
         known.afterApplication(known.application(), key).forEach(text -> values.add(known.fit(text)));
         values.add(number);
-        return new Mark(layout.table(), columns, values, layout.allows());
+        return new Mark(table(), columns, values, layout.allows());
     }
 
     /** As {@link #raise}, in a transaction of its own that waits so long for others. */
@@ -127,7 +125,7 @@ final class HighWaterMarks {
     TableFormat format(JdbcTemplate jdbc) {
         TableFormat known = format;
         if (known == null) {
-            known = TableFormat.of(jdbc, layout.table(), layout.application());
+            known = TableFormat.of(jdbc, table(), layout.application());
             format = known;
         }
         return known;

@@ -1,6 +1,7 @@
 package io.coordination.jdbc;
 
 import io.coordination.durable.DurableStore;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -37,9 +38,9 @@ public final class JdbcDurableStore implements AutoCloseable {
                 new JdbcDeadLetters(tables));
     }
 
-    /** {@return whether all tables exist, and may be used} Throws if the database does not answer. */
-    public boolean exists() {
-        return tables.exist();
+    /** {@return why the tables cannot be used, and what to do; empty if they can} Throws if the database does not answer. */
+    public Optional<String> problem() {
+        return tables.problem();
     }
 
     /** {@return the ports to the tables} */

@@ -54,8 +54,7 @@ public final class JdbcFencingGuard implements Fence {
      */
     public JdbcFencingGuard(Collection<DataSource> dataSources, FenceTable table) {
         HighWaterMarks.Layout layout = new HighWaterMarks.Layout(
-                table.name(),
-                FenceTable.SCRIPT,
+                new FeatureTables(table.name(), FenceTable.DEFAULT_NAME),
                 table.application(),
                 List.of("lock_name", "lock_key"),
                 "token",

@@ -78,8 +78,7 @@ public final class JdbcInbox implements Inbox {
         this.transactions = transactions;
         this.receiver = new ProcessId(receiver, 0).nodeId();
         HighWaterMarks.Layout layout = new HighWaterMarks.Layout(
-                table.name(),
-                InboxTable.SCRIPT,
+                new FeatureTables(table.name(), InboxTable.DEFAULT_NAME),
                 "",
                 List.of("receiver", "subscriber", "sender"),
                 "last_number",

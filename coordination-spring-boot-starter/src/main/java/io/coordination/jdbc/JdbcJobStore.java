@@ -45,6 +45,7 @@ public final class JdbcJobStore implements JobStore {
 
     private final OwnConnections database;
     private final JobTable table;
+    private final FeatureTables tables;
     private final Batches<List<Change>, Set<String>> batches =
             new Batches<>(Workers.onDemand("coordination-jobs-jdbc"), MAXIMUM_BATCH, this::write);
 
@@ -52,7 +53,8 @@ public final class JdbcJobStore implements JobStore {
 
     /** A call fails if the database has not answered after {@code timeout}. */
     public JdbcJobStore(DataSource dataSource, JobTable table, Duration timeout) {
-        this.database = new OwnConnections(dataSource, timeout);
+        this.tables = new FeatureTables(table.name(), JobTable.DEFAULT_NAME);
+        this.database = new OwnConnections(dataSource, timeout, tables);
         this.table = table;
     }
 
@@ -184,7 +186,7 @@ public final class JdbcJobStore implements JobStore {
             return database.run(statements);
         } catch (DataAccessException failure) {
             throw SqlErrors.isTableUnusable(failure)
-                    ? new UnusableTableException(SqlErrors.explained(failure, "", table.name(), JobTable.SCRIPT))
+                    ? new UnusableTableException(tables.refusal(failure, ""))
                     : failure;
         }
     }

@@ -73,7 +73,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
 
         pipeline = CommitPipeline.attachTo(transactions, dataSource);
         connections = DedicatedConnections.forOperations(dataSource, table);
-        transaction = new CallersTransaction(dataSource);
+        transaction = new CallersTransaction(dataSource, FeatureTables.of(table));
         tables = new JournalTables(table, nodeId, connections);
         inserts = new JournalInserts(tables);
         changes = new JournalChanges(tables, settings.retention());

@@ -63,7 +63,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
      * @param wakeUps tells waiters of a release; null if they have to ask again and again
      */
     public JdbcLeaseStore(DataSource dataSource, LockTable table, Duration patience, @Nullable SharedWakeUps wakeUps) {
-        this.database = new OwnConnections(dataSource, patience);
+        this.database = new OwnConnections(dataSource, patience, FeatureTables.of(table));
         this.table = table;
         this.wakeUps = wakeUps;
         this.encryption = wakeUps != null && wakeUps.isExposed() ? WakeUpEncryption.of(table, wakeUps) : null;
@@ -95,7 +95,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
             Object unused = database.run(jdbc -> protocol(jdbc).rows().read(jdbc, List.of("")));
         } catch (DataAccessException e) {
             // Also what the server says when the connection is made, such as that there is no such database
-            RuntimeException explained = SqlErrors.explained(e, "", table.name(), LockTable.SCRIPT);
+            RuntimeException explained = FeatureTables.of(table).refusal(e, "");
             if (explained == e && e.getCause() instanceof SQLException cause) {
                 throw cause;
             }

@@ -53,8 +53,8 @@ public final class JdbcOutbox implements Outbox {
 
     /** An outbox that takes over only the messages of its cluster, and those that name none. */
     public JdbcOutbox(DataSource dataSource, OutboxTable table, String cluster) {
-        this.transaction = new CallersTransaction(dataSource);
-        this.own = new OwnConnections(dataSource, NETWORK_TIMEOUT);
+        this.transaction = new CallersTransaction(dataSource, FeatureTables.of(table));
+        this.own = new OwnConnections(dataSource, NETWORK_TIMEOUT, FeatureTables.of(table));
         this.table = table;
         this.keys = new OutboxKeys(cluster);
     }
@@ -229,7 +229,7 @@ public final class JdbcOutbox implements Outbox {
         try {
             return Objects.requireNonNull(statements.get());
         } catch (DataAccessException e) {
-            throw SqlErrors.explained(e, "The outbox cannot be used: ", table.name(), OutboxTable.SCRIPT);
+            throw FeatureTables.of(table).refusal(e, "The outbox cannot be used: ");
         }
     }
 }

@@ -29,7 +29,7 @@ public final class JdbcRegistry implements Registry, NodeIdReservations {
 
     /** Processes find each other if the application of their table and their cluster are the same. */
     public JdbcRegistry(DataSource dataSource, LockTable table, String cluster, Duration patience) {
-        this.database = new OwnConnections(dataSource, patience);
+        this.database = new OwnConnections(dataSource, patience, FeatureTables.of(table));
         this.table = table.name();
         this.reader = new RegistrationReader("the table " + table.name());
         this.scope =

@@ -41,7 +41,10 @@ public final class JdbcStateStore implements SharedStateStore {
 
     /** A store with its own table. */
     public JdbcStateStore(DataSource dataSource, StateTable table) {
-        this(new CallersTransaction(dataSource), table, false);
+        this(
+                new CallersTransaction(dataSource, new FeatureTables(table.name(), StateTable.DEFAULT_NAME)),
+                table,
+                false);
     }
 
     private JdbcStateStore(CallersTransaction transaction, StateTable table, boolean isOutside) {

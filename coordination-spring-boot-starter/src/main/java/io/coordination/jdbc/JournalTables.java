@@ -22,6 +22,7 @@ final class JournalTables {
     final String owner;
     final JournalRows rows;
 
+    private final FeatureTables all;
     private final OwnConnections own;
 
     JournalTables(JournalTable table, String node, DataSource connections) {
@@ -30,7 +31,8 @@ final class JournalTables {
         lock = step + "_lock";
         owner = step + "_owner";
         rows = new JournalRows(table.application(), node);
-        own = new OwnConnections(connections, TIMEOUT);
+        all = FeatureTables.of(table);
+        own = new OwnConnections(connections, TIMEOUT, all);
     }
 
     /** Runs statements that need no common transaction. They may be repeated after a deadlock, as may those of a transaction. */
@@ -67,7 +69,7 @@ final class JournalTables {
                 return true;
             });
         } catch (DataAccessException failure) {
-            throw SqlErrors.explained(failure, "durable operations cannot run: ", step, JournalTable.SCRIPT);
+            throw all.refusal(failure, "durable operations cannot run: ");
         }
     }
 

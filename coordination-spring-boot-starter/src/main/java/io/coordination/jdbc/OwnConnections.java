@@ -47,7 +47,15 @@ final class OwnConnections {
     /** Since when each thread waits for a connection of the data source. */
     private final Map<Thread, Long> waiting = new ConcurrentHashMap<>();
 
+    /** Null if the statements use no table, or the caller explains their failures. */
+    private final @Nullable FeatureTables tables;
+
     OwnConnections(DataSource dataSource, Duration timeout) {
+        this(dataSource, timeout, null);
+    }
+
+    OwnConnections(DataSource dataSource, Duration timeout, @Nullable FeatureTables tables) {
+        this.tables = tables;
         this.dedicated = dataSource instanceof DedicatedConnections own ? own : null;
         this.dataSource = new DelegatingDataSource(
                 dedicated == null ? KnownDataSources.outsideOfTransactions(dataSource) : dedicated.application());
@@ -139,7 +147,10 @@ final class OwnConnections {
     private <T> T runOn(Connection connection, Function<JdbcTemplate, T> statements) {
         TransactionSynchronizationManager.bindResource(dataSource, new ConnectionHolder(connection));
         try {
-            return statements.apply(new JdbcTemplate(dataSource, true));
+            JdbcTemplate jdbc = new JdbcTemplate(dataSource, true);
+            return tables == null
+                    ? statements.apply(jdbc)
+                    : tables.explaining(connection, () -> statements.apply(jdbc));
         } finally {
             TransactionSynchronizationManager.unbindResource(dataSource);
         }

@@ -3,8 +3,6 @@ package io.coordination.jdbc;
 import java.sql.SQLException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.springframework.dao.DataAccessException;
-import org.springframework.util.StringUtils;
 
 /** The meaning of the errors of PostgreSQL, MariaDB, MySQL and H2. */
 final class SqlErrors {
@@ -14,6 +12,12 @@ final class SqlErrors {
 
     /** MariaDB and MySQL. The driver of MySQL gives it the state of a deadlock. */
     private static final int LOCK_WAIT_TIMEOUT = 1205;
+
+    /** PostgreSQL, then the others. H2 has two more, with a similar name and in an empty database. */
+    private static final Set<String> MISSING_TABLE = Set.of("42P01", "42S02", "42S03", "42S04");
+
+    /** PostgreSQL, then the others. */
+    private static final Set<String> MISSING_COLUMN = Set.of("42703", "42S22");
 
     private static final String NO_RIGHT_IN_POSTGRES = "42501";
 
@@ -55,11 +59,19 @@ final class SqlErrors {
         return lacksRights(failure) || state(failure).startsWith("42");
     }
 
+    static boolean isMissingTable(Exception failure) {
+        return MISSING_TABLE.contains(state(failure));
+    }
+
+    static boolean isMissingColumn(Exception failure) {
+        return MISSING_COLUMN.contains(state(failure));
+    }
+
     static boolean isDivisionByZero(Exception failure) {
         return state(failure).equals("22012");
     }
 
-    private static boolean lacksRights(Exception failure) {
+    static boolean lacksRights(Exception failure) {
         return state(failure).equals(NO_RIGHT_IN_POSTGRES) || NO_RIGHT.contains(code(failure));
     }
 
@@ -82,26 +94,6 @@ final class SqlErrors {
         return LOCKED_FOR_TOO_LONG.contains(state(failure)) || code(failure) == LOCK_WAIT_TIMEOUT;
     }
 
-    /**
-     * {@return the failure, or one that says what to do about the table if that is the cause}
-     *
-     * @param prefix begins the message of the latter
-     * @param script that creates the table
-     */
-    static RuntimeException explained(DataAccessException failure, String prefix, String table, String script) {
-        String reason;
-        if (lacksRights(failure)) {
-            reason = "the user of the DataSource may not use the table " + table
-                    + ". Grant it select, insert, update and delete.";
-        } else if (state(failure).startsWith("42")) {
-            reason = "the table " + table + " is missing or is not as expected. Create it with " + script
-                    + " from the jar of the starter, or set coordination.jdbc.initialize-schema=always.";
-        } else {
-            return failure;
-        }
-        return new IllegalStateException(StringUtils.capitalize(prefix + reason), failure);
-    }
-
     private static String state(Exception failure) {
         SQLException cause = cause(failure);
         return cause == null ? "" : String.valueOf(cause.getSQLState());
@@ -112,7 +104,7 @@ final class SqlErrors {
         return cause == null ? 0 : cause.getErrorCode();
     }
 
-    private static @Nullable SQLException cause(@Nullable Throwable failure) {
+    static @Nullable SQLException cause(@Nullable Throwable failure) {
         return failure == null || failure instanceof SQLException ? (SQLException) failure : cause(failure.getCause());
     }
 }

@@ -3,12 +3,14 @@ package io.coordination.jdbc;
 import io.coordination.discovery.Mailbox;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SecureNonces;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
@@ -31,6 +33,7 @@ public final class TableMailbox implements Mailbox {
     private final String address;
     private final OwnConnections database;
     private final String table;
+    private final FeatureTables tables;
     private final String whyNeeded;
     private volatile Consumer<String> receiver = text -> {};
     private volatile boolean hasWarned;
@@ -45,6 +48,7 @@ public final class TableMailbox implements Mailbox {
 
     /** @param whyNeeded begins the warning of a missing table */
     TableMailbox(OwnConnections database, MailboxTable table, String address, String whyNeeded) {
+        this.tables = new FeatureTables(table.name(), MailboxTable.DEFAULT_NAME);
         this.database = database;
         this.table = table.name();
         this.address = address;
@@ -123,9 +127,10 @@ public final class TableMailbox implements Mailbox {
 
     private <T> T run(Function<JdbcTemplate, T> statement) {
         try {
-            return database.run(statement);
+            return database.run(jdbc -> Objects.requireNonNull(jdbc.execute(
+                    (Connection connection) -> tables.explaining(connection, () -> statement.apply(jdbc)))));
         } catch (DataAccessException failure) {
-            RuntimeException explained = SqlErrors.explained(failure, "", table, MailboxTable.SCRIPT);
+            RuntimeException explained = tables.refusal(failure, "");
             if (explained != failure && !hasWarned) {
                 hasWarned = true;
                 log.warn("{}Messages reach only instances with a direct link. {}", whyNeeded, explained.getMessage());

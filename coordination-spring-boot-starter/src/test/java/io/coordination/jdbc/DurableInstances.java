@@ -124,7 +124,7 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
                 self,
                 codec,
                 tables.store(),
-                tables::exists,
+                tables::problem,
                 new Observers<>(List.of()),
                 deadLetters::add,
                 Workers.onDemand("listeners"),

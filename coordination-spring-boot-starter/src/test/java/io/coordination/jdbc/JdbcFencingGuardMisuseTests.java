@@ -45,9 +45,10 @@ class JdbcFencingGuardMisuseTests {
         assertThatIllegalStateException()
                 .isThrownBy(() -> inTransaction(dataSource, () -> guard.check(SEAT, TOKEN)))
                 .withMessageContaining("coordination_fence")
-                .withMessageContaining("io/coordination/jdbc/schema.sql")
+                .withMessageContaining("io/coordination/jdbc/h2/R__coordination_tables.sql")
                 .withMessageContaining("coordination.jdbc.initialize-schema=always");
-        assertThat(getClass().getResource("/io/coordination/jdbc/schema.sql")).isNotNull();
+        assertThat(getClass().getResource("/io/coordination/jdbc/h2/R__coordination_tables.sql"))
+                .isNotNull();
     }
 
     @ParameterizedTest

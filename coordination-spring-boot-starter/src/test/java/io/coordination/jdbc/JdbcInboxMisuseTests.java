@@ -39,7 +39,7 @@ class JdbcInboxMisuseTests {
         assertThatIllegalStateException()
                 .isThrownBy(() -> inbox.handleOnce("board", MESSAGE, () -> handled.set(true)))
                 .withMessageContaining("coordination_inbox")
-                .withMessageContaining("io/coordination/jdbc/inbox.sql")
+                .withMessageContaining("io/coordination/jdbc/h2/R__coordination_tables.sql")
                 .withMessageContaining("coordination.jdbc.initialize-schema=always");
         assertThat(handled).isFalse();
     }

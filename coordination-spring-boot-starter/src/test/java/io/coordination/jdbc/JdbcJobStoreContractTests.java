@@ -75,7 +75,7 @@ class JdbcJobStoreContractTests extends JobStoreContract {
                 List.of(() -> store.read(JOB), () -> store.histories(JOB), () -> store.replace(first("first")));
         calls.forEach(call -> assertThatThrownBy(call::run)
                 .isInstanceOf(UnusableTableException.class)
-                .hasMessageContainingAll("late_jobs", JobTable.SCRIPT));
+                .hasMessageContainingAll("late_jobs", "R__coordination_tables.sql"));
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.coordination.jdbc.JdbcDurableStore;
 import io.coordination.jdbc.JdbcOutbox;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.Workers;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +80,7 @@ public final class DurableTopicsAutoConfiguration {
                 own.id(),
                 codec,
                 tables.store(),
-                () -> hasTables(tables, creation),
+                () -> tableProblem(tables, creation),
                 new Observers<>(observers.orderedStream().toList()),
                 CoordinationMessagesAutoConfiguration.lookedUpLate(deadLetters),
                 CommonConfiguration.virtualThreads("coordination-messages-", environment)
@@ -107,18 +108,16 @@ public final class DurableTopicsAutoConfiguration {
         return topics.listeners();
     }
 
-    private static boolean hasTables(JdbcDurableStore tables, @Nullable TableInitializer creation) {
+    private static Optional<String> tableProblem(JdbcDurableStore tables, @Nullable TableInitializer creation) {
         if (creation != null && creation.isWaiting()) {
             throw new CannotGetJdbcConnectionException(
                     "The tables of durable topics are created as soon as the database answers.");
         }
-        boolean exists = tables.exists();
-        if (!exists) {
-            log.warn(
-                    "The tables of durable topics are missing, or may not be used. Durable messages work as in release 0.2: they are deleted when the running"
-                            + " instances have handled them, and their dead letters stay in memory. Run {} from the jar of the starter, and restart.",
-                    JdbcDurableStore.SCRIPT);
-        }
-        return exists;
+        Optional<String> problem = tables.problem();
+        problem.ifPresent(reason -> log.warn(
+                "Without the tables of durable topics, durable messages work as in release 0.2: they are deleted when the running"
+                        + " instances have handled them, and their dead letters stay in memory. {} Then restart this instance.",
+                reason));
+        return problem;
     }
 }

@@ -1,7 +1,6 @@
 package io.coordination.spring.autoconfigure;
 
 import io.coordination.durable.DurableTopics;
-import io.coordination.jdbc.JdbcDurableStore;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -20,9 +19,9 @@ record OnceRequirements(MessageProperties properties, ListableBeanFactory beans)
         if (topics == null) {
             return "oncePerApplication needs a JdbcOutbox. Add spring-boot-starter-jdbc and a DataSource, and define no other kind of Outbox.";
         }
-        if (topics.lacksTables()) {
-            return "oncePerApplication needs the tables of durable topics. Create them with " + JdbcDurableStore.SCRIPT
-                    + " from the jar of the starter, or set coordination.jdbc.initialize-schema=always.";
+        String problem = topics.tableProblem();
+        if (problem != null) {
+            return "oncePerApplication needs the tables of durable topics. " + problem;
         }
         return beans.getBeanProvider(PlatformTransactionManager.class).getIfUnique() == null
                 ? "oncePerApplication needs the transaction manager of the outbox's DataSource. Define one, or make it the primary one."

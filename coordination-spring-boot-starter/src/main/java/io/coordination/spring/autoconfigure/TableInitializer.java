@@ -11,6 +11,7 @@ import io.coordination.jdbc.MailboxTable;
 import io.coordination.jdbc.NetworkTimeout;
 import io.coordination.jdbc.OutboxTable;
 import io.coordination.jdbc.StateTable;
+import io.coordination.jdbc.TableScript;
 import io.coordination.runtime.Workers;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Jdbc;
 import io.coordination.spring.autoconfigure.CoordinationProperties.SchemaInitialization;
@@ -40,6 +41,7 @@ import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+import org.springframework.jdbc.datasource.init.UncategorizedScriptException;
 
 /**
  * Creates a table of coordination. Spring Boot creates beans that use the database after it. If the database does not answer, the application starts without the
@@ -160,12 +162,13 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
             log.debug("The optional tables of {} could not be created", table.script, failure);
             return;
         }
+        String advice = howToCreate();
         try (Connection connection = getDataSource().getConnection()) {
             JdbcLeaseStore.checkDatabase(connection);
         } catch (IllegalStateException unsupported) {
             String reason = "The script of the table " + name
                     + " is for PostgreSQL, MariaDB, MySQL and H2, and fails on this database."
-                    + " Create the table with your migrations if you need it.";
+                    + " Only the features that use the table need it." + advice;
             if (isRequired) {
                 throw new InvalidConfigurationPropertyValueException(
                         "coordination.jdbc.initialize-schema", "always", reason);
@@ -175,7 +178,19 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
         } catch (SQLException silent) {
             failure.addSuppressed(silent);
         }
-        throw failure;
+        throw new UncategorizedScriptException(
+                "The table " + name + " could not be created." + advice
+                        + " Then set coordination.jdbc.initialize-schema=never.",
+                failure);
+    }
+
+    private String howToCreate() {
+        try (Connection connection = getDataSource().getConnection()) {
+            return " " + new TableScript(connection, name, table.nameInScript).howToCreate();
+        } catch (SQLException silent) {
+            log.debug("The database does not say which script it needs", silent);
+            return "";
+        }
     }
 
     private void create(ResourceDatabasePopulator scripts) {
@@ -211,7 +226,7 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
                 return;
             } catch (DataAccessException | InvalidConfigurationPropertyValueException failure) {
                 if (!isAway(failure)) {
-                    log.error("The table {} could not be created", name, failure);
+                    log.error("The table {} could not be created.{}", name, howToCreate(), failure);
                     return;
                 }
             }

@@ -139,7 +139,7 @@ class JobsOverHttpTests {
 
         awaitPage(web, page -> assertThat(sentences(page)).containsExactly("The ticks of jobs are not shared by web."));
         JsonNode section = get(web, "coordination").path("scheduledJobs");
-        assertThat(section.path("warning").asString()).contains("job.sql");
+        assertThat(section.path("warning").asString()).contains("R__coordination_tables.sql");
         assertThat(section.path("jobs")).hasSize(1);
     }
 

@@ -249,12 +249,10 @@ class DurableTopicsAutoConfigurationTests {
             assertThat(started.getBean(DurableListeners.class).backlogs()).isEmpty();
         });
 
-        assertThat(output).containsOnlyOnce("Run io/coordination/jdbc/durable.sql");
+        assertThat(output).containsOnlyOnce("R__coordination_tables.sql");
         restricted
                 .withBean(Shipping.class)
-                .run(started -> assertThat(started)
-                        .getFailure()
-                        .hasMessageContaining("Create them with io/coordination/jdbc/durable.sql"));
+                .run(started -> assertThat(started).getFailure().hasMessageContaining("R__coordination_tables.sql"));
     }
 
     @Test
@@ -266,7 +264,7 @@ class DurableTopicsAutoConfigurationTests {
                 DURABLE,
                 "--coordination.jdbc.outbox-table=" + tooLongWithASuffix);
 
-        assertThat(output).contains("Run io/coordination/jdbc/durable.sql");
+        assertThat(output).contains("R__coordination_tables.sql");
     }
 
     @ParameterizedTest

@@ -326,7 +326,10 @@ class JdbcLocksAutoConfigurationTests {
                         .isInstanceOfSatisfying(
                                 InvalidConfigurationPropertyValueException.class,
                                 e -> assertThat(e.getReason())
-                                        .contains("coordination_lock", "lock.sql", "initialize-schema")));
+                                        .contains(
+                                                "coordination_lock",
+                                                "R__coordination_tables.sql",
+                                                "initialize-schema")));
     }
 
     private static final class HomeMadePool extends AbstractDataSource {

@@ -104,7 +104,7 @@ class JdbcOutboxAutoConfigurationTests {
                 .run(started -> assertThat(started)
                         .getFailure()
                         .rootCause()
-                        .hasMessageContaining("Create it with io/coordination/jdbc/outbox.sql"));
+                        .hasMessageContaining("R__coordination_tables.sql"));
     }
 
     static class Books {

@@ -84,8 +84,9 @@ class JobTableTests {
                 .containsOnly("b");
         second.awaitHistory("held", 1);
         assertThat(runs.of("held")).hasSize(1);
-        assertThat(second.jobs().warning().orElseThrow()).contains("minimumHold", "coordination_job", JobTable.SCRIPT);
-        assertThat(output.getAll().lines().filter(line -> line.contains(JobTable.SCRIPT)))
+        assertThat(second.jobs().warning().orElseThrow())
+                .contains("minimumHold", "coordination_job", "R__coordination_tables.sql");
+        assertThat(output.getAll().lines().filter(line -> line.contains("R__coordination_tables.sql")))
                 .hasSize(2);
         assertThat(tables()).doesNotContain("coordination_job");
     }
@@ -115,7 +116,7 @@ class JobTableTests {
         JobStore store = store(new VirtualTime());
 
         assertThat(store.histories(List.of("invoices"))).isEmpty();
-        assertThat(store.warning()).contains(JobTable.SCRIPT);
+        assertThat(store.warning()).contains("R__coordination_tables.sql");
     }
 
     @Test

@@ -86,7 +86,7 @@ class DurableDeclarationTests {
     void missingTablesStopTheStartAndNameTheScript() {
         assertThatException()
                 .isThrownBy(() -> applications.start(List.of(Right.class), "coordination.jdbc.initialize-schema=never"))
-                .withStackTraceContaining("Create it with io/coordination/jdbc/operation.sql");
+                .withStackTraceContaining("R__coordination_tables.sql");
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.coordination.compatibility.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.jdbc.JobTable;
 import io.coordination.job.JobRun;
 import io.coordination.job.ScheduledJobs;
 import java.io.IOException;
@@ -58,7 +57,7 @@ class ReleasedJobsTests {
 
         ScheduledJobs jobs = assertRunsTakeTurns(store);
 
-        assertThat(jobs.warning()).get().asString().contains(JobTable.SCRIPT);
+        assertThat(jobs.warning()).get().asString().contains("R__coordination_tables.sql");
     }
 
     /** Returns the jobs of today's instance. */

@@ -1,0 +1,134 @@
+package io.coordination.jdbc;
+
+import io.coordination.runtime.LogText;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.BadSqlGrammarException;
+import org.springframework.util.StringUtils;
+
+/**
+ * The tables of one feature. It explains why a statement cannot use them, and what to do.
+ *
+ * @param name as the application has configured it
+ * @param suffixes what each table adds to that name
+ */
+record FeatureTables(String name, String nameInScript, List<String> suffixes) {
+
+    /** Spring's exception for such a statement. Its message, and that of its {@link SQLException}, is the explanation. */
+    private static final class ExplainedException extends BadSqlGrammarException {
+
+        private static final long serialVersionUID = 1L;
+
+        final String reason;
+
+        ExplainedException(String reason, String sql, SQLException cause) {
+            super("", sql, explained(reason, cause));
+            this.reason = reason;
+        }
+
+        /** The original is not the cause, because many logs show only the innermost message. */
+        private static SQLException explained(String reason, SQLException original) {
+            SQLException explained = new SQLSyntaxErrorException(
+                    StringUtils.capitalize(reason), original.getSQLState(), original.getErrorCode());
+            explained.addSuppressed(original);
+            return explained;
+        }
+
+        @Override
+        public String getMessage() {
+            return StringUtils.capitalize(reason);
+        }
+    }
+
+    FeatureTables(String name, String nameInScript) {
+        this(name, nameInScript, List.of(""));
+    }
+
+    static FeatureTables of(LockTable table) {
+        return new FeatureTables(table.name(), LockTable.DEFAULT_NAME);
+    }
+
+    static FeatureTables of(OutboxTable table) {
+        return new FeatureTables(
+                table.name(),
+                OutboxTable.DEFAULT_NAME,
+                List.of("", "_log", "_cursor", "_delivery", "_key", "_dead_letter"));
+    }
+
+    static FeatureTables of(JournalTable table) {
+        return new FeatureTables(table.name(), JournalTable.DEFAULT_NAME, List.of("", "_end", "_lock", "_owner"));
+    }
+
+    /** Runs statements that use this connection. If the tables are the cause of a failure, it throws a {@link BadSqlGrammarException} that explains it. */
+    <T> T explaining(Connection connection, Supplier<T> statements) {
+        try {
+            return statements.get();
+        } catch (DataAccessException failure) {
+            SQLException cause = SqlErrors.cause(failure);
+            if (cause == null || failure instanceof ExplainedException || !SqlErrors.isTableUnusable(failure)) {
+                throw failure;
+            }
+            String sql = failure instanceof BadSqlGrammarException bad ? String.valueOf(bad.getSql()) : "";
+            throw new ExplainedException(reason(cause, new TableScript(connection, name, nameInScript)), sql, cause);
+        }
+    }
+
+    /**
+     * {@return an {@link IllegalStateException} if the tables are the cause, or else the failure}
+     *
+     * @param prefix begins the message of the former
+     */
+    RuntimeException refusal(DataAccessException failure, String prefix) {
+        if (!SqlErrors.isTableUnusable(failure)) {
+            return failure;
+        }
+        // Without an explanation, the server has refused the connection: for example, it has no such database
+        String reason = failure instanceof ExplainedException explained
+                ? explained.reason
+                : "the table " + name + " cannot be reached (" + firstLine(failure.getMostSpecificCause())
+                        + "). Check the database and the user of the DataSource.";
+        return new IllegalStateException(StringUtils.capitalize(prefix + reason), failure);
+    }
+
+    private String reason(SQLException failure, TableScript script) {
+        String answer = firstLine(failure);
+        String table = "the table " + tablesIn(answer);
+        if (SqlErrors.lacksRights(failure)) {
+            return "the user of the DataSource may not use " + table + ". Grant it select, insert, update and delete.";
+        }
+        if (SqlErrors.isMissingColumn(failure)) {
+            return table + " lacks a column (" + answer + "). " + script.howToRepair();
+        }
+        String problem = SqlErrors.isMissingTable(failure)
+                ? " is missing. "
+                : " is missing or is not as expected (" + answer + "). ";
+        return table
+                + problem
+                + script.howToCreate()
+                + (script.isForThisDatabase()
+                        ? " Or set coordination.jdbc.initialize-schema=always, with a user that may create tables."
+                        : "");
+    }
+
+    /** Returns the tables that an answer of the database names, or all if it names none. */
+    private String tablesIn(String answer) {
+        List<String> all = suffixes.stream().map(suffix -> name + suffix).toList();
+        List<String> named = all.stream()
+                .filter(table -> Pattern.compile("(?i)\\b" + StringUtils.unqualify(table) + "\\b(?!\\.)")
+                        .matcher(answer)
+                        .find())
+                .toList();
+        return String.join(" or ", named.isEmpty() ? all : named);
+    }
+
+    /** The further lines have the statement, or a position in it. */
+    private static String firstLine(Throwable failure) {
+        String line = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
+        return LogText.of(line.replace("; SQL statement:", ""));
+    }
+}
