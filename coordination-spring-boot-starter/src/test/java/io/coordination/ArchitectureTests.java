@@ -70,6 +70,7 @@ class ArchitectureTests {
             io.coordination.jdbc.StateTable
             io.coordination.jdbc.TableMailbox
             io.coordination.kotlin.LocksKt
+            io.coordination.jdbc.TableScript
             io.coordination.redis.DedicatedRedisConnections
             io.coordination.redis.RedisJobStore
             io.coordination.redis.RedisLeaseStore

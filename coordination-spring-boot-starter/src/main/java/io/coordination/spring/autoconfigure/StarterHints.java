@@ -34,7 +34,8 @@ final class StarterHints implements RuntimeHintsRegistrar {
 
     @Override
     public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
-        hints.resources().registerPattern("io/coordination/jdbc/*.sql");
+        hints.resources().registerPattern("io/coordination/jdbc/**/*.sql");
+        hints.resources().registerPattern("io/coordination/jdbc/liquibase.yaml");
         hints.resources().registerPattern("io/coordination/redis/*.lua");
         hints.resources().registerPattern("io/coordination/spring/page/page.*");
         for (String name : SpringTasks.WRAPPERS) {
