@@ -6,8 +6,14 @@ import io.coordination.state.StoredState.Pending;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
+import org.springframework.data.redis.connection.RedisClusterConnection;
+import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.core.Cursor;
+import org.springframework.data.redis.core.ScanOptions;
 
 /**
  * Keeps shared states in one Redis, each write as one script. A write that Redis has not copied or stored when it fails is lost; see {@link RedisLeaseStore}. States do not expire:
@@ -19,13 +25,16 @@ public final class RedisStateStore implements SharedStateStore {
 
     private static final Script LOAD = Script.read("load-state");
     private static final Script REPLACE = Script.read("replace-state");
+    private static final int SCANNED_AT_A_TIME = 10_000;
 
+    private final RedisConnectionFactory connections;
     private final RedisDriver redis;
     private final String prefix;
 
     /** Puts a prefix before all keys: instances with the same one share their states. */
     public RedisStateStore(RedisConnectionFactory connections, String prefix) {
         this.redis = DedicatedRedisConnections.of(connections).calls();
+        this.connections = connections;
         this.prefix = prefix;
     }
 
@@ -64,6 +73,34 @@ public final class RedisStateStore implements SharedStateStore {
                 pending == null ? "" : pending.to(),
                 pending == null ? "0" : Long.toString(pending.left().toNanos() / 1_000));
         return text(written, 0).equals("1");
+    }
+
+    /** {@return whether Redis has any state with this prefix; false if it does not allow {@code SCAN}} It scans the keys until it finds one. */
+    public boolean hasStates() {
+        ScanOptions states = ScanOptions.scanOptions()
+                .match(prefix.replaceAll("[\\\\*?\\[\\]]", "\\\\$0") + ":state:*")
+                .count(SCANNED_AT_A_TIME)
+                .build();
+        try (RedisConnection connection = connections.getConnection()) {
+            return connection instanceof RedisClusterConnection cluster
+                    ? StreamSupport.stream(cluster.clusterGetNodes().spliterator(), false)
+                            .filter(node -> node.isMaster()
+                                    && !node.getSlotRange().getSlots().isEmpty())
+                            .anyMatch(node -> hasKey(cluster.scan(node, states)))
+                    : hasKey(connection.keyCommands().scan(states));
+        } catch (DataAccessException failure) {
+            String answer = String.valueOf(failure.getMostSpecificCause().getMessage());
+            if (answer.startsWith("NOPERM") || answer.startsWith("ERR unknown command")) {
+                return false;
+            }
+            throw failure;
+        }
+    }
+
+    private static boolean hasKey(Cursor<byte[]> keys) {
+        try (keys) {
+            return keys.hasNext();
+        }
     }
 
     /** If a state that Redis has removed began anew, a paid order would be unpaid again. */

@@ -1,5 +1,6 @@
 package io.coordination.spring.autoconfigure;
 
+import io.coordination.redis.RedisStateStore;
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.StoredState;
 import java.util.function.Consumer;
@@ -10,17 +11,17 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps shared states in Redis, as the locks are there. But if a database has the table of shared states, they stay there: all instances have to find earlier states
- * in one place. It decides at the first use, as the database may not answer at the start.
+ * in one place. An empty table does not take them from Redis. It decides at the first use, as the database may not answer at the start.
  */
 final class RedisOrJdbcStateStore implements SharedStateStore {
 
     private static final Logger log = LoggerFactory.getLogger(RedisOrJdbcStateStore.class);
 
-    private final SharedStateStore redis;
+    private final RedisStateStore redis;
     private final DataSources databases;
     private volatile @Nullable SharedStateStore chosen;
 
-    RedisOrJdbcStateStore(SharedStateStore redis, DataSources databases) {
+    RedisOrJdbcStateStore(RedisStateStore redis, DataSources databases) {
         this.redis = redis;
         this.databases = databases;
     }
@@ -31,6 +32,13 @@ final class RedisOrJdbcStateStore implements SharedStateStore {
             DataSource database = databases.withStates();
             if (database == null) {
                 known = redis;
+            } else if (StateRows.in(database, databases.jdbc.stateTable()) == StateRows.EMPTY_TABLE
+                    && redis.hasStates()) {
+                known = redis;
+                log.warn(
+                        "Shared states stay in Redis, as the table {} is empty. Drop that table: instances of releases 0.1 and 0.2 would use it, and so would"
+                                + " this one if the table had a row or Redis had no state.",
+                        databases.jdbc.stateTable());
             } else {
                 known = databases.stateStore(database);
                 log.info(

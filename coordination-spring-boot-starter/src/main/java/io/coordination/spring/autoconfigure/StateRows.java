@@ -1,0 +1,33 @@
+package io.coordination.spring.autoconfigure;
+
+import io.coordination.jdbc.NetworkTimeout;
+import java.sql.Connection;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+import org.springframework.jdbc.BadSqlGrammarException;
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+/** Whether a database has shared states. The script of all tables creates their table also for applications that keep them elsewhere. */
+enum StateRows {
+    NO_TABLE,
+    EMPTY_TABLE,
+    PRESENT;
+
+    /** On a connection of its own: PostgreSQL would give up the transaction of the caller if the table is missing. */
+    static StateRows in(DataSource dataSource, String table) {
+        try (Connection own = dataSource.getConnection()) {
+            JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(own, true));
+            return NetworkTimeout.during(
+                    own,
+                    () -> jdbc.queryForObject("select min(id) from " + table, String.class) == null
+                            ? EMPTY_TABLE
+                            : PRESENT);
+        } catch (BadSqlGrammarException missing) {
+            return NO_TABLE;
+        } catch (SQLException silent) {
+            throw new CannotGetJdbcConnectionException("The database does not say whether it has " + table, silent);
+        }
+    }
+}
