@@ -3,7 +3,6 @@ package io.coordination.spring.autoconfigure;
 import io.coordination.jdbc.JdbcLeaseStore;
 import io.coordination.jdbc.JdbcStateStore;
 import io.coordination.jdbc.LockTable;
-import io.coordination.jdbc.NetworkTimeout;
 import io.coordination.jdbc.StateTable;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Jdbc;
 import io.coordination.spring.autoconfigure.TableInitializer.Table;
@@ -23,11 +22,8 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.core.env.Environment;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
-import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
  * Chooses the databases for the tables of coordination. {@code coordination.jdbc.data-source} may name one for locks. Then the application still has its data, and its
@@ -112,12 +108,12 @@ final class DataSources {
 
     /**
      * The application's own, so that states change in its transactions. But all instances have to find a state in the same place: if the named one has the table, from
-     * the time when states were there, they stay there.
+     * the time when states were there, they stay there. An empty table does not take them from the application's own.
      */
     DataSource ofStates() {
         DataSource named = named();
         DataSource own = own();
-        if (own == null || mayHaveStates(named)) {
+        if (own == null || mayHaveStates(named) && !mayHaveStatesOnlyIn(own, named)) {
             return named;
         }
         create(Table.STATE, own);
@@ -168,7 +164,7 @@ final class DataSources {
             }
             log.warn(
                     "A table could not be created in the DataSource of the application, beside the one that coordination.jdbc.data-source"
-                            + " names. Create it with your migrations if transactions there use the fencing guard, exactly-once messages"
+                            + " names. The exception names its script. Run that if transactions there use the fencing guard, exactly-once messages"
                             + " or shared states.",
                     e);
         }
@@ -206,20 +202,19 @@ final class DataSources {
         }
     }
 
-    /** On a connection of its own: PostgreSQL would give up the transaction of the caller if the table is missing. */
-    private boolean hasStates(DataSource dataSource) {
-        String table = jdbc.stateTable();
-        try (Connection own = dataSource.getConnection()) {
-            Object unused = NetworkTimeout.during(
-                    own,
-                    () -> new JdbcTemplate(new SingleConnectionDataSource(own, true))
-                            .queryForList("select id from " + table + " where id = ''", String.class));
-            return true;
-        } catch (BadSqlGrammarException missing) {
-            return false;
-        } catch (SQLException silent) {
-            throw new CannotGetJdbcConnectionException("The database does not say whether it has " + table, silent);
+    private boolean mayHaveStatesOnlyIn(DataSource own, DataSource named) {
+        boolean isNamedEmpty = false;
+        try {
+            isNamedEmpty = StateRows.in(named, jdbc.stateTable()) == StateRows.EMPTY_TABLE;
+            return isNamedEmpty && StateRows.in(own, jdbc.stateTable()) == StateRows.PRESENT;
+        } catch (DataAccessException silent) {
+            log.debug("A database does not say whether it has shared states", silent);
+            return isNamedEmpty;
         }
+    }
+
+    private boolean hasStates(DataSource dataSource) {
+        return StateRows.in(dataSource, jdbc.stateTable()) != StateRows.NO_TABLE;
     }
 
     /**

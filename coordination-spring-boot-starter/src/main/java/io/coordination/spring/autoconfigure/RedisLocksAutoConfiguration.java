@@ -23,6 +23,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -51,6 +52,7 @@ public final class RedisLocksAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(SharedStateStore.class)
+    @DependsOnDatabaseInitialization
     SharedStateStore coordinationStateStore(
             RedisConnections redis,
             CoordinationProperties properties,

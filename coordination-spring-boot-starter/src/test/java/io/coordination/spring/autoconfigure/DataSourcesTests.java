@@ -121,6 +121,16 @@ class DataSourcesTests {
     }
 
     @Test
+    void anEmptyTableInTheNamedDatabaseDoesNotTakeTheStates() {
+        context.run(started -> pay(started.getBean(SharedStates.class)));
+        new ResourceDatabasePopulator(new ClassPathResource(StateTable.SCRIPT)).execute(locks);
+
+        context.run(started -> assertThat(
+                        started.getBean(SharedStates.class).of(ORDER, "17").state())
+                .isEqualTo("paid"));
+    }
+
+    @Test
     void anApplicationThatMayCreateTablesOnlyInTheNamedDatabaseStartsAllTheSame() {
         new JdbcTemplate(data).execute("create user guest password 'guest'");
         JdbcDataSource guest = new JdbcDataSource();
