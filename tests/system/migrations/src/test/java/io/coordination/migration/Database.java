@@ -1,0 +1,103 @@
+package io.coordination.migration;
+
+import io.coordination.spring.autoconfigure.AutomaticTables;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import javax.sql.DataSource;
+import org.springframework.core.io.ByteArrayResource;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+
+/** One database on a server. */
+record Database(Server server, String url) {
+
+    private static final Map<Server, List<String>> AUTOMATIC = new EnumMap<>(Server.class);
+
+    /** The schema that {@code initialize-schema: always} gives an empty database. */
+    static List<String> automaticSchema(Server server) {
+        return AUTOMATIC.computeIfAbsent(server, unused -> {
+            Database database = server.emptyDatabase();
+            AutomaticTables.create(database.dataSource());
+            return database.schema();
+        });
+    }
+
+    DataSource dataSource() {
+        return new DriverManagerDataSource(url);
+    }
+
+    JdbcTemplate jdbc() {
+        return new JdbcTemplate(dataSource());
+    }
+
+    Database run(String script) {
+        return run(script, UnaryOperator.identity());
+    }
+
+    /** As {@code spring.sql.init} does, which removes comments. */
+    Database run(String script, UnaryOperator<String> change) {
+        byte[] sql = change.apply(read(script)).getBytes(StandardCharsets.UTF_8);
+        new ResourceDatabasePopulator(new ByteArrayResource(sql)).execute(dataSource());
+        return this;
+    }
+
+    static String read(String resource) {
+        try {
+            return new ClassPathResource(resource).getContentAsString(StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A line for each column and each index of the starter's tables. */
+    List<String> schema() {
+        return jdbc().execute((Connection connection) -> {
+            TreeSet<String> lines = new TreeSet<>();
+            TreeSet<String> tables = new TreeSet<>();
+            jdbc().query(
+                            "select table_name, column_name, data_type, character_maximum_length, is_nullable, column_default,"
+                                    + " collation_name, ordinal_position from information_schema.columns"
+                                    + " where table_schema = ? and lower(table_name) like 'coordination%'",
+                            row -> {
+                                tables.add(row.getString(1));
+                                List<String> facts = new ArrayList<>();
+                                for (int column = 1; column <= row.getMetaData().getColumnCount(); column++) {
+                                    facts.add(row.getString(column));
+                                }
+                                lines.add(String.join(" ", facts));
+                            },
+                            connection.getSchema() == null ? connection.getCatalog() : connection.getSchema());
+            for (String table : tables) {
+                indexes(connection, table).values().forEach(index -> lines.add(table + index));
+            }
+            return lines.stream().map(line -> line.toLowerCase(Locale.ROOT)).toList();
+        });
+    }
+
+    /** The columns by the name of their index. H2 gives the same index different names. */
+    private static Map<String, String> indexes(Connection connection, String table) throws SQLException {
+        Map<String, String> indexes = new TreeMap<>();
+        try (ResultSet row = connection.getMetaData().getIndexInfo(connection.getCatalog(), null, table, false, true)) {
+            while (row.next()) {
+                String name = row.getString("INDEX_NAME");
+                indexes.putIfAbsent(name, row.getBoolean("NON_UNIQUE") ? " index" : " unique");
+                indexes.merge(name, " " + row.getString("COLUMN_NAME"), String::concat);
+            }
+        }
+        return indexes;
+    }
+}

@@ -1,0 +1,221 @@
+package io.coordination.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.coordination.jdbc.SpringTransactions;
+import io.coordination.migration.Shop.EarlyBean;
+import io.coordination.redis.RealRedis;
+import io.coordination.spring.autoconfigure.AutomaticTables;
+import io.coordination.state.SharedStateStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.liquibase.autoconfigure.LiquibaseAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** Flyway and Liquibase, with the lines of the manual. */
+@ExtendWith(OutputCaptureExtension.class)
+class MigrationToolsTests {
+
+    private static final String FLYWAY = "spring.profiles.active=flyway";
+
+    @ImportAutoConfiguration({
+        DataSourceAutoConfiguration.class,
+        FlywayAutoConfiguration.class,
+        LiquibaseAutoConfiguration.class
+    })
+    static class OnlyMigrations {}
+
+    private static void migrate(Database database, String... properties) {
+        Shop.start(database, List.of(OnlyMigrations.class), properties).close();
+    }
+
+    @Test
+    void theseTestsHaveTheLinesOfTheManual() throws IOException {
+        List<String> examples = Pattern.compile("(?s)```yaml\n(.*?)```")
+                .matcher(Files.readString(Path.of("../../../docs/tables.md")))
+                .results()
+                .map(example -> example.group(1))
+                .toList();
+
+        assertThat(examples).hasSize(3);
+        assertThat(Database.read("application-flyway.yaml")).contains(examples.get(0));
+        assertThat(Database.read("application-rollback.yaml")).contains(examples.get(1));
+        assertThat(Database.read("db/changelog/db.changelog-master.yaml")).contains(examples.get(2));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "flyway, H2, false",
+        "flyway, POSTGRESQL, false",
+        "flyway, MARIADB, true",
+        "flyway, MYSQL, true",
+        "liquibase, H2, true",
+        "liquibase, POSTGRESQL, true",
+        "liquibase, MARIADB, false",
+        "liquibase, MYSQL, false"
+    })
+    void everyFeatureWorksAtTheFirstStart(String tool, Server server, boolean isLazy, CapturedOutput output) {
+        Database database = server.emptyDatabase();
+        try (ConfigurableApplicationContext started = Shop.start(
+                database,
+                List.of(EarlyBean.class, Shop.class),
+                "spring.profiles.active=" + tool,
+                "spring.main.lazy-initialization=" + isLazy)) {
+            Shop shop = started.getBean(Shop.class);
+            shop.reserve();
+            shop.write();
+            shop.sell();
+            shop.charge();
+
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(shop.done())
+                            .containsExactlyInAnyOrder("lock", "fence", "inbox", "once", "operation", "job"));
+            assertThat(beansWithTables(started.getBeanFactory()))
+                    .contains("coordinationNodeIdClaim", "coordinationJobStore", "coordinationMailbox")
+                    .allMatch(bean -> comesAfterMigrations(started.getBeanFactory(), bean));
+        }
+        assertThat(database.schema()).isEqualTo(Database.automaticSchema(server));
+        assertThat(output).doesNotContain("from the jar of the starter");
+    }
+
+    /** These beans hide some failures, so a use before the migration need not show. */
+    private static List<String> beansWithTables(ConfigurableListableBeanFactory beans) {
+        Pattern types = Pattern.compile(
+                "io\\.coordination\\.(jdbc\\.\\w+|.*\\.(TableInitializer|LockConnections|JdbcWakeUps|NodeIdClaim|FallbackJobStore))");
+        return Stream.of(beans.getSingletonNames())
+                .filter(name ->
+                        types.matcher(beans.getBean(name).getClass().getName()).matches())
+                .filter(name -> !beans.isTypeMatch(name, SpringTransactions.class))
+                .toList();
+    }
+
+    private static boolean comesAfterMigrations(ConfigurableListableBeanFactory beans, String bean) {
+        Set<String> earlier = new HashSet<>();
+        addDependencies(beans, bean, earlier);
+        return earlier.contains("flywayInitializer") || earlier.contains("liquibase");
+    }
+
+    private static void addDependencies(ConfigurableListableBeanFactory beans, String bean, Set<String> found) {
+        for (String dependency : beans.getDependenciesForBean(bean)) {
+            if (found.add(dependency)) {
+                addDependencies(beans, dependency, found);
+            }
+        }
+    }
+
+    @Test
+    void withRedisThePlaceOfStatesIsChosenAfterTheMigration(CapturedOutput output) {
+        try (ConfigurableApplicationContext started = Shop.start(
+                Server.H2.emptyDatabase(),
+                List.of(EarlyBean.class, Shop.class),
+                FLYWAY,
+                "coordination.store=redis",
+                "spring.data.redis.port=" + RealRedis.connections().getPort())) {
+            assertThat(started.getBeansOfType(SharedStateStore.class)).hasSize(1);
+            assertThat(output).contains("Shared states stay in the database");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"flyway, POSTGRESQL", "flyway, MYSQL", "liquibase, POSTGRESQL", "liquibase, MARIADB"})
+    void existingTablesAreAdoptedWithTheirRows(String tool, Server server) {
+        Database database = server.emptyDatabase();
+        if (tool.equals("flyway")) {
+            migrate(database, "spring.flyway.enabled=true");
+        }
+        assertThat(database.schema()).as("without the line of the manual").isEmpty();
+        AutomaticTables.create(database.dataSource());
+        database.jdbc().execute("insert into coordination_fence values ('1', 'seat', '', 7, null)");
+        database.jdbc().execute("drop table coordination_outbox_key");
+
+        migrate(database, "spring.profiles.active=" + tool);
+        migrate(database, "spring.profiles.active=" + tool);
+
+        assertThat(database.schema()).isEqualTo(Database.automaticSchema(server));
+        assertThat(database.jdbc().queryForList("select token from coordination_fence", Long.class))
+                .containsExactly(7L);
+    }
+
+    @Test
+    void theApplicationKeepsAllVersionNumbers(@TempDir Path later) throws IOException {
+        Database database = Server.H2.emptyDatabase();
+        migrate(database, FLYWAY);
+        Files.writeString(later.resolve("V2__sales.sql"), "create table sale (id bigint primary key);");
+
+        migrate(
+                database,
+                FLYWAY,
+                "spring.flyway.locations=classpath:db/migration,classpath:io/coordination/jdbc/h2,filesystem:" + later);
+
+        assertThat(database.jdbc()
+                        .queryForList(
+                                "select \"version\" from \"flyway_schema_history\" where \"version\" is not null",
+                                String.class))
+                .containsExactlyInAnyOrder("1", "2");
+    }
+
+    @Test
+    void aVersionWithoutTheLineStartsIfItIgnoresMissingMigrations() {
+        Database database = Server.H2.emptyDatabase();
+        migrate(database, FLYWAY);
+
+        assertThatThrownBy(() -> migrate(database, "spring.flyway.enabled=true"))
+                .hasMessageContaining("coordination tables");
+        migrate(database, "spring.flyway.enabled=true", "spring.profiles.active=rollback");
+    }
+
+    /** An earlier release has the same file with fewer tables. */
+    @Test
+    void releasesWithDifferentTablesStartInAnyOrder(@TempDir Path earlier) throws IOException {
+        Database database = Server.POSTGRESQL.emptyDatabase();
+        Files.writeString(
+                earlier.resolve("R__coordination_tables.sql"), Database.read(Server.POSTGRESQL.scriptOf("0.1")));
+        String earlierRelease = "spring.flyway.locations=classpath:db/migration,filesystem:" + earlier;
+
+        migrate(database, FLYWAY, earlierRelease);
+        migrate(database, FLYWAY);
+        migrate(database, FLYWAY, earlierRelease);
+
+        assertThat(database.schema()).isEqualTo(Database.automaticSchema(Server.POSTGRESQL));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void flywayRunsCopiesOfTheScriptsOfTheReleases(Server server, @TempDir Path folder) throws IOException {
+        Database database = server.emptyDatabase();
+        for (int minor = 1; minor <= 3; minor++) {
+            Files.writeString(
+                    folder.resolve("V" + minor + "__coordination.sql"), Database.read(server.scriptOf("0." + minor)));
+        }
+
+        Flyway.configure()
+                .dataSource(database.dataSource())
+                .locations("filesystem:" + folder)
+                .load()
+                .migrate();
+
+        assertThat(database.schema()).isEqualTo(Database.automaticSchema(server));
+    }
+}

@@ -1,0 +1,185 @@
+package io.coordination.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.coordination.ProcessId;
+import io.coordination.causal.Inbox;
+import io.coordination.causal.MessageId;
+import io.coordination.discovery.Mailbox.Packet;
+import io.coordination.discovery.Registry;
+import io.coordination.durable.DurableListeners;
+import io.coordination.jdbc.JdbcJobStore;
+import io.coordination.jdbc.JobTable;
+import io.coordination.jdbc.MailboxTable;
+import io.coordination.jdbc.TableMailbox;
+import io.coordination.job.ScheduledJobs;
+import io.coordination.journal.DurableOperationException;
+import io.coordination.state.SharedStateStore;
+import java.time.Duration;
+import java.util.List;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.NestedExceptionUtils;
+
+/** Each feature names the table that it misses, and the script for its database. */
+@ExtendWith(OutputCaptureExtension.class)
+class MissingTablesTests {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private static final String[] OTHER_NAMES = {
+        "coordination.jdbc.lock-table=shop_lock",
+        "coordination.jdbc.fence-table=shop_fence",
+        "coordination.jdbc.inbox-table=shop_inbox",
+        "coordination.jdbc.state-table=shop_state",
+        "coordination.jdbc.outbox-table=shop_outbox",
+        "coordination.jdbc.mailbox-table=shop_mailbox",
+        "coordination.jdbc.job-table=shop_job",
+        "coordination.operations.durable.table=shop_operation"
+    };
+
+    /** @param table its name after the prefix */
+    private record Use(String feature, String table, String column, ThrowingCallable call) {}
+
+    private static List<Use> uses(ConfigurableApplicationContext started, Database database, String prefix) {
+        Shop shop = started.getBean(Shop.class);
+        Inbox inbox = started.getBean(Inbox.class);
+        MessageId message = new MessageId(new ProcessId("box", 1), 1);
+        // The application's own ones would use notifications on PostgreSQL, and memory for a minute
+        var mailbox = new TableMailbox(database.dataSource(), new MailboxTable(prefix + "mailbox"), TIMEOUT);
+        var jobs = new JdbcJobStore(database.dataSource(), new JobTable(prefix + "job", ""), TIMEOUT);
+        return List.of(
+                new Use("locks", "lock", "lease_until", shop::reserve),
+                new Use("discovery", "lock", "lease_until", started.getBean(Registry.class)::list),
+                new Use("fencing", "fence", "token", shop::write),
+                new Use(
+                        "states",
+                        "state",
+                        "stamp",
+                        () -> started.getBean(SharedStateStore.class).load("order", "1")),
+                new Use("inbox", "inbox", "last_number", () -> inbox.handleOnce("board", message, () -> {})),
+                new Use("senders of the inbox", "inbox", "sender", inbox::senders),
+                new Use("outbox", "outbox", "topic", shop::sell),
+                new Use("durable topics", "outbox_log", "payload", shop::sell),
+                new Use("listeners", "outbox_cursor", "seen_at", started.getBean(DurableListeners.class)::backlogs),
+                new Use("mailbox", "mailbox", "packet", () -> mailbox.send(List.of(new Packet("other", "text")))),
+                new Use("intents", "operation", "arguments", shop::charge),
+                new Use("verdicts", "operation_end", "outcome", shop::charge),
+                new Use("jobs", "job", "state", () -> jobs.read(List.of("invoices"))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"H2, coordination_", "POSTGRESQL, shop_", "MARIADB, coordination_", "MYSQL, shop_"})
+    void aRunningApplicationSaysWhatToDo(Server server, String prefix) {
+        Database database = withTables(server, prefix);
+        try (ConfigurableApplicationContext started = start(database, prefix)) {
+            for (Use use : uses(started, database, prefix)) {
+                withoutTable(database, prefix, use);
+                withoutColumn(database, prefix, use);
+            }
+        }
+    }
+
+    private static void withoutTable(Database database, String prefix, Use use) {
+        String table = prefix + use.table();
+        database.jdbc().execute("alter table " + table + " rename to away");
+        Throwable failure = failureOf(use);
+        database.jdbc().execute("alter table away rename to " + table);
+
+        assertThat(failure).as(use.feature()).message().contains(advice(database.server(), prefix, use.table()));
+    }
+
+    private static void withoutColumn(Database database, String prefix, Use use) {
+        String rename = "alter table " + prefix + use.table() + " rename column ";
+        database.jdbc().execute(rename + use.column() + " to away");
+        Throwable failure = failureOf(use);
+        database.jdbc().execute(rename + "away to " + use.column());
+
+        assertThat(failure)
+                .as(use.feature())
+                .message()
+                .contains(
+                        prefix + use.table(),
+                        "lacks a column",
+                        database.server().scriptOfAllTables())
+                .containsIgnoringCase(use.column())
+                .doesNotContain("Create it", "initialize-schema");
+    }
+
+    /** The exception of a durable operation says what has become of it, and its cause says why. */
+    private static Throwable failureOf(Use use) {
+        Throwable failure = catchThrowable(use.call());
+        return failure instanceof DurableOperationException ? failure.getCause() : failure;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "H2, coordination_, lock",
+        "POSTGRESQL, shop_, lock",
+        "MARIADB, coordination_, outbox",
+        "MYSQL, shop_, outbox",
+        "POSTGRESQL, coordination_, outbox_key",
+        "MARIADB, shop_, outbox_dead_letter",
+        "MYSQL, coordination_, operation_owner",
+        "H2, shop_, operation_lock"
+    })
+    void theStartFailsWithoutATableThatItNeeds(Server server, String prefix, String table) {
+        Database database = withTables(server, prefix);
+        database.jdbc().execute("drop table " + prefix + table);
+
+        Throwable failure = catchThrowable(() -> start(database, prefix).close());
+
+        assertThat(NestedExceptionUtils.getMostSpecificCause(failure))
+                .message()
+                .contains(advice(server, prefix, table));
+    }
+
+    @Test
+    void theLogWarnsOfTablesThatAreOptional(CapturedOutput output) {
+        Database database = withTables(Server.MARIADB, "shop_");
+        database.jdbc().execute("drop table shop_job, shop_mailbox");
+
+        try (ConfigurableApplicationContext started = start(database, "shop_")) {
+            Object unused = started.getBean(ScheduledJobs.class).statuses();
+            unused = catchThrowable(() -> started.getBean(TableMailbox.class).poll());
+        }
+
+        assertThat(output.getAll().lines().filter(line -> line.contains("WARN")))
+                .anyMatch(line -> line.contains(advice(Server.MARIADB, "shop_", "job")))
+                .anyMatch(line -> line.contains(advice(Server.MARIADB, "shop_", "mailbox")));
+    }
+
+    @Test
+    void aUserWhoMayNotCreateTablesIsToldTheScript() {
+        Database database = Server.POSTGRESQL.emptyDatabase();
+        database.jdbc().execute("revoke create on schema public from public; create role guest login");
+        Database asGuest = new Database(Server.POSTGRESQL, database.url().replace("user=postgres", "user=guest"));
+
+        assertThat(catchThrowable(
+                        () -> Shop.start(asGuest, List.of(Shop.class), "coordination.jdbc.initialize-schema=always")))
+                .message()
+                .contains("could not be created. Create it with " + Server.POSTGRESQL.scriptOfAllTables());
+    }
+
+    private static String advice(Server server, String prefix, String table) {
+        String first = table.split("_")[0];
+        return "table " + prefix + table + " is missing. Create it with " + server.scriptOfAllTables()
+                + " from the jar of the starter. "
+                + (prefix.equals("shop_") ? "Replace coordination_" + first + " with shop_" + first + " in" : "Or set");
+    }
+
+    private static Database withTables(Server server, String prefix) {
+        return server.emptyDatabase().run(server.scriptOfAllTables(), sql -> sql.replace("coordination_", prefix));
+    }
+
+    private static ConfigurableApplicationContext start(Database database, String prefix) {
+        return Shop.start(database, List.of(Shop.class), prefix.equals("shop_") ? OTHER_NAMES : new String[0]);
+    }
+}

@@ -1,0 +1,135 @@
+package io.coordination.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.process.ServerProgram;
+import io.coordination.spring.autoconfigure.AutomaticTables;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.core.io.ByteArrayResource;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+
+/** The scripts give the schema of {@code initialize-schema: always}. */
+class ScriptsTests {
+
+    @ParameterizedTest
+    @EnumSource
+    void oneScriptCreatesAllTables(Server server) {
+        assertThat(server.emptyDatabase().run(server.scriptOfAllTables()).schema())
+                .isEqualTo(Database.automaticSchema(server))
+                .contains("coordination_outbox_delivery unique key_id log_position")
+                .anyMatch(line -> line.startsWith("coordination_job state "));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theScriptsOfTheReleasesCreateAllTables(Server server) {
+        Database database = server.emptyDatabase();
+        List.of("0.1", "0.2", "0.3").forEach(release -> database.run(server.scriptOf(release)));
+
+        assertThat(database.schema()).isEqualTo(Database.automaticSchema(server));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void oneScriptUpdatesTheTablesOfRelease02(Server server) throws IOException {
+        Database database = createdBy("0.2", server).run(server.scriptOf("0.3"));
+
+        assertThat(database.schema()).isEqualTo(Database.automaticSchema(server));
+    }
+
+    /** With the column, ids are computed in another way, so held locks, tokens and states would not be found. */
+    @ParameterizedTest
+    @EnumSource
+    void theTablesOfRelease01StayWithoutTheColumnApplication(Server server) throws IOException {
+        Database database = createdBy("0.1", server).run(server.scriptOf("0.2")).run(server.scriptOf("0.3"));
+        List<String> expected = Database.automaticSchema(server).stream()
+                .filter(line -> !line.matches("coordination_(lock|fence|state) application .*"))
+                .toList();
+        assertThat(database.schema()).isEqualTo(expected);
+
+        AutomaticTables.create(database.run(server.scriptOfAllTables()).dataSource());
+        assertThat(database.schema()).isEqualTo(expected);
+    }
+
+    @Test
+    void psqlRunsTheScripts() throws Exception {
+        Path psql = ServerProgram.POSTGRESQL.find().resolveSibling("psql");
+        Database database = Server.POSTGRESQL.emptyDatabase();
+
+        runAll(
+                database,
+                psql.toString(),
+                "-X",
+                "-v",
+                "ON_ERROR_STOP=1",
+                address(database).toString());
+    }
+
+    @Test
+    void theClientOfMariaDbRunsTheScripts() throws Exception {
+        Database database = Server.MARIADB.emptyDatabase();
+        Path client = Path.of(database.jdbc().queryForObject("select @@basedir", String.class), "bin", "mariadb");
+        URI address = address(database);
+
+        runAll(
+                database,
+                client.toString(),
+                "--no-defaults",
+                "--skip-ssl",
+                "--host=127.0.0.1",
+                "--port=" + address.getPort(),
+                "--user=root",
+                address.getPath().substring(1));
+    }
+
+    private static URI address(Database database) {
+        return URI.create(database.url().substring("jdbc:".length()));
+    }
+
+    /** The script of all tables finds some of them, and the last one finds all. */
+    private static void runAll(Database database, String... command) throws Exception {
+        Server server = database.server();
+        Process client = new ProcessBuilder(command).redirectErrorStream(true).start();
+        try (OutputStream input = client.getOutputStream()) {
+            for (String script : List.of(
+                    server.scriptOf("0.1"),
+                    server.scriptOf("0.2"),
+                    server.scriptOfAllTables(),
+                    server.scriptOf("0.3"))) {
+                input.write(new ClassPathResource(script).getContentAsByteArray());
+            }
+        }
+        String output = new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(client.waitFor()).as(output).isZero();
+        assertThat(database.schema()).isEqualTo(Database.automaticSchema(server));
+    }
+
+    private static Database createdBy(String release, Server server) throws IOException {
+        ResourceDatabasePopulator scripts = new ResourceDatabasePopulator();
+        // As that release does: MySQL and MariaDB read the comments
+        scripts.setBlockCommentStartDelimiter("/*-");
+        try (ZipFile jar =
+                new ZipFile("../../compatibility/released/" + release + "/coordination-spring-boot-starter.jar")) {
+            for (ZipEntry script :
+                    jar.stream().filter(file -> file.getName().endsWith(".sql")).toList()) {
+                scripts.addScript(
+                        new ByteArrayResource(jar.getInputStream(script).readAllBytes()));
+            }
+        }
+        Database database = server.emptyDatabase();
+        scripts.execute(database.dataSource());
+        return database;
+    }
+}

@@ -1,0 +1,75 @@
+package io.coordination.migration;
+
+import io.coordination.jdbc.MariaDb;
+import io.coordination.jdbc.MySql;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Locale;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.util.function.SingletonSupplier;
+
+/** The servers that have scripts. Each starts when a test needs it, and ends with the JVM. */
+enum Server {
+    H2 {
+        @Override
+        String create(String name) {
+            return "jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1;DEFAULT_LOCK_TIMEOUT=60000;USER=sa";
+        }
+    },
+    POSTGRESQL {
+        private final SingletonSupplier<EmbeddedPostgres> server = SingletonSupplier.of(Server::startPostgres);
+
+        @Override
+        String create(String name) {
+            new JdbcTemplate(server.obtain().getPostgresDatabase()).execute("create database " + name);
+            return server.obtain().getJdbcUrl("postgres", name);
+        }
+    },
+    MARIADB {
+        private final SingletonSupplier<String> url =
+                SingletonSupplier.of(() -> MariaDb.start().getUrl());
+
+        @Override
+        String create(String name) {
+            return url.obtain().replace("/coordination?", "/" + name + "?");
+        }
+    },
+    MYSQL {
+        @Override
+        String create(String name) {
+            // The table of Liquibase's own history has no primary key
+            return MySql.url(name) + "&sessionVariables=sql_require_primary_key=off";
+        }
+    };
+
+    private static final AtomicInteger DATABASES = new AtomicInteger();
+
+    /** Returns the URL, with the user. */
+    abstract String create(String name);
+
+    Database emptyDatabase() {
+        return new Database(this, create("shop" + DATABASES.incrementAndGet()));
+    }
+
+    String scriptOfAllTables() {
+        return "io/coordination/jdbc/" + folder() + "/R__coordination_tables.sql";
+    }
+
+    String scriptOf(String release) {
+        return "io/coordination/jdbc/releases/" + folder() + "/" + release + ".sql";
+    }
+
+    private String folder() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    private static EmbeddedPostgres startPostgres() {
+        try {
+            return EmbeddedPostgres.builder().start();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

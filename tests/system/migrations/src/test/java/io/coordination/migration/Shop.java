@@ -1,0 +1,102 @@
+package io.coordination.migration;
+
+import io.coordination.annotation.AtomicOperation;
+import io.coordination.annotation.CausalListener;
+import io.coordination.annotation.SchedulerLock;
+import io.coordination.annotation.WithLock;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.jdbc.JdbcFencingGuard;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.FencingToken;
+import io.coordination.lock.Resource;
+import io.coordination.state.SharedStateStore;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.annotation.Transactional;
+
+/** An application that uses every feature that has a table. */
+@EnableAutoConfiguration
+@EnableScheduling
+class Shop {
+
+    private final Set<String> done = ConcurrentHashMap.newKeySet();
+    private final JdbcFencingGuard guard;
+    private final CrossInstanceSynchronizer messages;
+
+    Shop(JdbcFencingGuard guard, CrossInstanceSynchronizer messages) {
+        this.guard = guard;
+        this.messages = messages;
+    }
+
+    /** Uses tables while it is created. As the first bean of the application, it comes before Flyway and Liquibase unless it depends on them. */
+    @Lazy(false)
+    static class EarlyBean {
+
+        EarlyBean(DistributedLockManager locks, SharedStateStore states) throws Exception {
+            Resource early = Resource.of("early", "1");
+            locks.acquire(early, locks.optionsFor(early)).close();
+            Object unused = states.load("order", "1");
+        }
+    }
+
+    static ConfigurableApplicationContext start(Database database, List<Class<?>> beans, String... properties) {
+        return new SpringApplicationBuilder(beans.toArray(Class<?>[]::new))
+                .web(WebApplicationType.NONE)
+                .run(Stream.concat(Stream.of("spring.datasource.url=" + database.url()), Stream.of(properties))
+                        .map(property -> "--" + property)
+                        .toArray(String[]::new));
+    }
+
+    public Set<String> done() {
+        return done;
+    }
+
+    @WithLock(name = "seat", waitAtMost = "0s")
+    public void reserve() {
+        done.add("lock");
+    }
+
+    @Transactional
+    public void write() {
+        guard.check(Resource.of("seat", "1"), new FencingToken(7));
+        done.add("fence");
+    }
+
+    @Transactional
+    public void sell() {
+        Object unused = messages.publish("sales", "A-12");
+    }
+
+    @CausalListener(topic = "sales", name = "board", exactlyOnce = true)
+    public void show(String seat) {
+        done.add("inbox");
+    }
+
+    @CausalListener(topic = "sales", name = "shipping", oncePerApplication = true)
+    public void ship(String seat) {
+        done.add("once");
+    }
+
+    @AtomicOperation(name = "charge", rollback = "refund", durable = true)
+    @Transactional
+    public void charge() {
+        done.add("operation");
+    }
+
+    public void refund() {}
+
+    @Scheduled(fixedDelay = 200)
+    @SchedulerLock(name = "invoices")
+    public void sendInvoices() {
+        done.add("job");
+    }
+}

@@ -1,0 +1,123 @@
+package io.coordination.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.redis.RealRedis;
+import io.coordination.redis.RedisStateStore;
+import io.coordination.state.SharedStateStore;
+import io.coordination.state.StoredState;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
+import org.springframework.data.redis.connection.jedis.JedisClientConfiguration;
+import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+
+/** The script of all tables also creates the table of states, which decides where an application with Redis keeps them. */
+class StatesInRedisTests {
+
+    private static final StoredState PAID = new StoredState("paid", 1, 0, "pay", "stamp", "definition", null);
+
+    @EnableAutoConfiguration
+    static class Application {}
+
+    @Test
+    void anEmptyTableDoesNotTakeTheStates() throws Exception {
+        Database database = Server.H2.emptyDatabase();
+        Object unused = inRedis("first").replace("order", "1", "", PAID);
+        database.run(Server.H2.scriptOfAllTables());
+
+        try (ConfigurableApplicationContext started = start(database, "first")) {
+            assertThat(started.getBean(SharedStateStore.class).load("order", "1"))
+                    .isEqualTo(PAID);
+        }
+    }
+
+    @Test
+    void aTableWithStatesKeepsThem() throws Exception {
+        Database database = Server.H2.emptyDatabase().run(Server.H2.scriptOfAllTables());
+        try (ConfigurableApplicationContext started = start(database, "second")) {
+            Object unused = started.getBean(SharedStateStore.class).replace("order", "1", "", PAID);
+        }
+        assertThat(inRedis("second").hasStates()).isFalse();
+        Object unused = inRedis("second").replace("order", "2", "", PAID);
+
+        try (ConfigurableApplicationContext started = start(database, "second")) {
+            assertThat(started.getBean(SharedStateStore.class).load("order", "1"))
+                    .isEqualTo(PAID);
+        }
+    }
+
+    static Stream<RedisConnectionFactory> clients() {
+        var server = new RedisStandaloneConfiguration(
+                "localhost", RealRedis.connections().getPort());
+        // By default Jedis gives up after two seconds
+        var patient = JedisClientConfiguration.builder()
+                .connectTimeout(Duration.ofMinutes(1))
+                .readTimeout(Duration.ofMinutes(1))
+                .build();
+        return Stream.of(
+                new JedisConnectionFactory(server, patient), RealRedis.cluster().connections());
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
+    void statesAreFoundByTheirExactPrefix(RedisConnectionFactory client) throws Exception {
+        ((SmartLifecycle) client).start();
+        try {
+            Object unused = new RedisStateStore(client, "shop[1]").replace("order", "1", "", PAID);
+
+            assertThat(new RedisStateStore(client, "shop[1]").hasStates()).isTrue();
+            assertThat(new RedisStateStore(client, "shop*").hasStates()).isFalse();
+        } finally {
+            ((DisposableBean) client).destroy();
+        }
+    }
+
+    @Test
+    void aUserWhoMayNotScanFindsNoStates() {
+        try (var admin = RealRedis.connections().getConnection()) {
+            byte[][] words = Stream.of("SETUSER guest on >secret ~* +@all -scan".split(" "))
+                    .map(word -> word.getBytes(StandardCharsets.UTF_8))
+                    .toArray(byte[][]::new);
+            Object unused = admin.execute("ACL", words);
+        }
+        var server = new RedisStandaloneConfiguration(
+                "localhost", RealRedis.connections().getPort());
+        server.setUsername("guest");
+        server.setPassword("secret");
+        LettuceConnectionFactory guest = new LettuceConnectionFactory(server);
+        guest.start();
+        try {
+            RedisStateStore states = new RedisStateStore(guest, "third");
+            Object unused = states.replace("order", "1", "", PAID);
+
+            assertThat(states.hasStates()).isFalse();
+        } finally {
+            guest.destroy();
+        }
+    }
+
+    private static RedisStateStore inRedis(String prefix) {
+        return new RedisStateStore(RealRedis.connections(), prefix);
+    }
+
+    private static ConfigurableApplicationContext start(Database database, String prefix) {
+        return Shop.start(
+                database,
+                List.of(Application.class),
+                "coordination.store=redis",
+                "coordination.redis.prefix=" + prefix,
+                "spring.data.redis.port=" + RealRedis.connections().getPort());
+    }
+}

@@ -1,0 +1,20 @@
+package io.coordination.spring.autoconfigure;
+
+import java.util.Map;
+import javax.sql.DataSource;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+
+/** Creates the tables as {@code initialize-schema: always} does, also those that an application creates only when it needs them. */
+public final class AutomaticTables {
+
+    private AutomaticTables() {}
+
+    public static void create(DataSource database) {
+        var always = new MapConfigurationPropertySource(Map.of("jdbc.initialize-schema", "always"));
+        CoordinationProperties.Jdbc jdbc = new Binder(always).bindOrCreate("jdbc", CoordinationProperties.Jdbc.class);
+        for (TableInitializer.Table table : TableInitializer.Table.values()) {
+            boolean unused = new TableInitializer(table, jdbc, database, () -> {}).initializeDatabase();
+        }
+    }
+}

@@ -1,0 +1,1 @@
+spring.liquibase.enabled: true

@@ -1,0 +1,1 @@
+spring.flyway.ignore-migration-patterns: "*:future,repeatable:missing"
