@@ -46,6 +46,7 @@
                 <module>system/sample</module>
                 <module>system/neighbours</module>
                 <module>system/linkage</module>
+                <module>system/migrations</module>
             </modules>
         </profile>
     </profiles>
