@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a {@link CrossInstanceSynchronizer}. Not safe for several threads. */
@@ -42,6 +43,7 @@ public final class SynchronizerBuilder {
 
     Duration farewell = Duration.ofSeconds(5);
     Map<String, Publishing> topics = Map.of();
+    UnaryOperator<String> keyOfTopic = UnaryOperator.identity();
     Transactions transactions = Transactions.NONE;
 
     @Nullable
@@ -115,6 +117,17 @@ public final class SynchronizerBuilder {
      * @param byTopic the messages of all other topics leave at once
      */
     public SynchronizerBuilder publishing(Map<String, Publishing> byTopic, Transactions value) {
+        return publishing(byTopic, UnaryOperator.identity(), value);
+    }
+
+    /**
+     * As {@link #publishing(Map, Transactions)}, for entries that serve several spellings of a topic.
+     *
+     * @param keyOf gives the key in {@code byTopic} for a topic; called on the publisher's thread
+     */
+    public SynchronizerBuilder publishing(
+            Map<String, Publishing> byTopic, UnaryOperator<String> keyOf, Transactions value) {
+        keyOfTopic = Objects.requireNonNull(keyOf, "keyOf");
         topics = new HashMap<>(byTopic);
         topics.values().removeIf(how -> how == Publishing.NOW);
         transactions = Objects.requireNonNull(value, "transactions");

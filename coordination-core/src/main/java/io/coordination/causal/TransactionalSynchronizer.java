@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,7 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
 
     private final CrossInstanceSynchronizer target;
     private final Map<String, Publishing> topics;
+    private final UnaryOperator<String> keyOfTopic;
     private final Transactions transactions;
     private final Payloads payloads;
     private final CommittedMessages committed;
@@ -32,6 +34,7 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
     TransactionalSynchronizer(PeerSynchronizer target, SynchronizerBuilder from) {
         this.target = target;
         topics = from.topics;
+        keyOfTopic = from.keyOfTopic;
         transactions = from.transactions;
         Refusals refusals = new Refusals(from.allObservers());
         payloads = new Payloads(from.codec, refusals);
@@ -53,7 +56,7 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
 
     @Override
     public CompletionStage<MessageId> publish(String topic, Object payload, PublishOptions options) {
-        Publishing how = payload instanceof Body ? null : topics.get(topic);
+        Publishing how = payload instanceof Body ? null : topics.get(keyOfTopic.apply(topic));
         if (how == null) {
             return target.publish(topic, payload, options);
         }

@@ -36,6 +36,7 @@ public final class LockManagerBuilder {
     UnaryOperator<Runnable> decorator = UnaryOperator.identity();
     LockOptions defaultOptions = LockOptions.defaults();
     Map<String, LockOptions> namedOptions = Map.of();
+    UnaryOperator<String> keyOfName = UnaryOperator.identity();
     int maximumWaiting = 10_000;
     int maximumResources = 100_000;
 
@@ -107,7 +108,17 @@ public final class LockManagerBuilder {
 
     /** The options for resources with these names. */
     public LockManagerBuilder namedOptions(Map<String, LockOptions> value) {
+        return namedOptions(value, UnaryOperator.identity());
+    }
+
+    /**
+     * As {@link #namedOptions(Map)}, for options that serve several spellings of a name.
+     *
+     * @param keyOf gives the key in {@code value} for the name of a resource; called on any thread, and must not block
+     */
+    public LockManagerBuilder namedOptions(Map<String, LockOptions> value, UnaryOperator<String> keyOf) {
         namedOptions = Map.copyOf(value);
+        keyOfName = Objects.requireNonNull(keyOf, "keyOf");
         return this;
     }
 

@@ -38,6 +38,7 @@ final class StripedLockManager implements DistributedLockManager {
     private final LockOptions defaults;
     private final Duration longestLease;
     private final Map<String, LockOptions> named;
+    private final UnaryOperator<String> keyOfName;
     private final Tickets tickets;
     private final @Nullable Scheduler ownScheduler;
     private final Census census;
@@ -61,6 +62,7 @@ final class StripedLockManager implements DistributedLockManager {
         this.decorator = from.decorator;
         this.defaults = from.defaultOptions;
         this.named = from.namedOptions;
+        this.keyOfName = from.keyOfName;
         this.longestLease = store.longestLease();
         this.tickets = tickets;
         this.guarded = new GuardedLeases(from.guard);
@@ -217,7 +219,7 @@ final class StripedLockManager implements DistributedLockManager {
 
     @Override
     public LockOptions optionsFor(Resource resource) {
-        return named.getOrDefault(resource.name(), defaults);
+        return named.getOrDefault(keyOfName.apply(resource.name()), defaults);
     }
 
     @Override
