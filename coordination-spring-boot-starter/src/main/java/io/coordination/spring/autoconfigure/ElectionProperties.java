@@ -38,8 +38,7 @@ public record ElectionProperties(@DefaultValue Map<String, Group> groups) {
             @DefaultValue("30s") Duration stopWithin) {
 
         /**
-         * Says what to do where a group has no property of its own. Were that allowed, Spring Boot would pass over properties that another source
-         * gives the same group.
+         * Refuses a group that has a value in place of properties.
          *
          * @param text what stands there
          * @return never

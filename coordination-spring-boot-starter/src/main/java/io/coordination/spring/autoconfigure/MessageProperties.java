@@ -2,7 +2,6 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.causal.MessageSettings;
 import io.coordination.causal.Publishing;
-import io.coordination.causal.Subscriber;
 import io.coordination.causal.SubscriberOptions;
 import java.time.Duration;
 import java.util.Map;
@@ -104,11 +103,5 @@ public record MessageProperties(
                 .filter(topic -> topic.getValue().publish() == Publishing.DURABLE)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
-    }
-
-    /** The subscriber as the operator wants it. */
-    Subscriber<?> configured(Subscriber<?> subscriber) {
-        Topic topic = topics.get(subscriber.topic());
-        return topic == null ? subscriber : subscriber.withOptions(topic.over(subscriber.options()));
     }
 }

@@ -10,43 +10,38 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  * Finds names that need brackets and have none. Spring Boot would look for a property {@code seat} in {@code my.seat}, and would read {@code order:ship} as {@code
  * ordership}.
  */
-enum NamesInBrackets {
-    LOCKS("coordination.locks.names", "A lock name", 1),
-    TOPICS("coordination.messages.topics", "A topic", 1),
-    GROUPS("coordination.election.groups", "The name of a group", 1),
-    MEMBERS("coordination.peers.members", "A node id", 0);
+final class NamesInBrackets {
 
-    private final ConfigurationPropertyName prefix;
-    private final String what;
+    private NamesInBrackets() {}
 
-    /** The number of elements after the name. */
-    private final int following;
-
-    NamesInBrackets(String prefix, String what, int following) {
-        this.prefix = ConfigurationPropertyName.of(prefix);
-        this.what = what;
-        this.following = following;
-    }
-
-    void check(Iterable<ConfigurationPropertySource> sources, Map<ConfigurationPropertyName, String> problems) {
+    static void check(Iterable<ConfigurationPropertySource> sources, Map<ConfigurationPropertyName, String> problems) {
         for (ConfigurationPropertySource source : sources) {
-            // Environment variables have underscores for dots and dashes, so their names cannot be checked
+            // Environment variables have underscores for dots and dashes, so EnvironmentVariables finds their entries
             if (source.getUnderlyingSource() instanceof EnumerablePropertySource<?> all
                     && !(all instanceof SystemEnvironmentPropertySource)) {
                 for (String written : all.getPropertyNames()) {
-                    check(written, problems);
+                    ConfigurationPropertyName read = ConfigurationPropertyName.adapt(written, '.');
+                    for (NamedSection section : NamedSection.values()) {
+                        if (section.prefix().isAncestorOf(read)) {
+                            check(section, written, read, problems);
+                        }
+                    }
                 }
             }
         }
     }
 
-    private void check(String written, Map<ConfigurationPropertyName, String> problems) {
-        ConfigurationPropertyName read = ConfigurationPropertyName.adapt(written, '.');
+    private static void check(
+            NamedSection section,
+            String written,
+            ConfigurationPropertyName read,
+            Map<ConfigurationPropertyName, String> problems) {
+        ConfigurationPropertyName prefix = section.prefix();
         int position = prefix.getNumberOfElements();
-        if (!prefix.isAncestorOf(read)) {
-            return;
-        }
-        String name = written.substring(prefix.toString().length() + 1).replaceFirst("^\\[", "");
+        int following = section.hasProperties() ? 1 : 0;
+        // The first name in a file may begin with a byte order mark
+        String last = prefix.getLastElement(ConfigurationPropertyName.Form.DASHED);
+        String name = written.replaceFirst("(?i)^.*?" + last + "]?\\.?\\[?", "");
         String key = read.getElement(position, ConfigurationPropertyName.Form.ORIGINAL);
         boolean isWhole = read.getNumberOfElements() <= position + 1 + following
                 && ((name + ".").startsWith(key + ".") || name.startsWith(key + "]"));
@@ -54,7 +49,7 @@ enum NamesInBrackets {
             int end = following > 0 && name.contains(".") ? name.lastIndexOf('.') : name.length();
             problems.put(
                     read,
-                    "No setting is read from it. " + what
+                    "No setting is read from it. " + section.what()
                             + " with other characters than letters, digits, - and _ is written in brackets, in YAML with quotes: "
                             + prefix + ".\"[" + name.substring(0, end) + "]\"" + name.substring(end) + ".");
         }

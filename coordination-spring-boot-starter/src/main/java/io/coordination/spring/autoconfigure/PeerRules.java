@@ -11,6 +11,7 @@ import io.coordination.stomp.DirectLinks;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.TreeSet;
 import org.springframework.util.StringUtils;
 
@@ -98,12 +99,19 @@ final class PeerRules {
                     "node-id",
                     "\"" + node + "\" is not a key of coordination.peers.members, which has " + keys
                             + ". Set coordination.node-id to one of them, or coordination.peers.role=worker for an"
-                            + " instance without a vote.");
+                            + " instance without a vote." + adviceOnVariables(node));
         }
         if (peers.role() == Role.WORKER && !peers.workers() && properties.effectiveStore() == Store.PEERS) {
             rules.reject(
                     "peers.workers", "This instance is a worker, and workers=false keeps workers from taking locks.");
         }
+    }
+
+    private String adviceOnVariables(String node) {
+        return peers.members().containsKey(node.toLowerCase(Locale.ROOT).replaceAll("[-_]", "."))
+                ? " An environment variable cannot spell this node id: list the members in a configuration file, or in"
+                        + " SPRING_APPLICATION_JSON."
+                : "";
     }
 
     private void checkProof() {

@@ -2,24 +2,24 @@ package io.coordination.spring.autoconfigure;
 
 import java.lang.reflect.Modifier;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.ResolvableType;
 
-/** Suggests a name for a misspelt property. */
+/** Knows the names of all properties, and suggests one for a misspelt name. */
 final class PropertyNames {
+
+    static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("coordination");
 
     private PropertyNames() {}
 
     /** The property that has most letters of {@code unknown} in the same order, and the fewest others. */
     static String nearest(ConfigurationPropertyName unknown) {
         String text = unknown.toString();
-        return under(
-                        ConfigurationPropertyName.of("coordination"),
-                        ResolvableType.forClass(CoordinationProperties.class),
-                        unknown)
+        return all(unknown)
                 .map(ConfigurationPropertyName::toString)
                 .max(Comparator.comparingInt(name -> 3 * common(text, name) - name.length()))
                 .orElse("");
@@ -31,6 +31,23 @@ final class PropertyNames {
         String right = nearest.replaceAll("[-.]", "");
         int others = written.length() + right.length() - 2 * common(written, right);
         return others == 1 || others == 2;
+    }
+
+    /** An example of a property in a section. */
+    static ConfigurationPropertyName firstUnder(ConfigurationPropertyName section) {
+        return all(section).filter(section::isAncestorOf).findFirst().orElse(section);
+    }
+
+    /** The properties of each entry, such as {@code wait-at-most}. */
+    static List<String> ofEntries(NamedSection section) {
+        return all(ROOT)
+                .filter(section.prefix()::isAncestorOf)
+                .map(name -> name.getLastElement(ConfigurationPropertyName.Form.DASHED))
+                .toList();
+    }
+
+    private static Stream<ConfigurationPropertyName> all(ConfigurationPropertyName chosen) {
+        return under(ROOT, ResolvableType.forClass(CoordinationProperties.class), chosen);
     }
 
     /** @param chosen has the names that the user chooses, such as those of locks */

@@ -1,5 +1,6 @@
 package io.coordination.spring.method;
 
+import io.coordination.spring.settings.Quantities;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -10,7 +11,6 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
-import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.DefaultParameterNameDiscoverer;
 
 /** Reads the attributes of an annotation on one method. A wrong one is added to the problems, and counts as not given. */
@@ -77,28 +77,8 @@ record AnnotationAttributes(ConfigurableBeanFactory beans, Method method, Class<
     @Nullable
     Duration duration(String attribute, String text, Consumer<Duration> check) {
         String resolved = text(attribute, text);
-        if (resolved.isEmpty()) {
-            return null;
-        }
-        if (isWithoutUnit(resolved)) {
-            problems.add(attribute + " = \"" + resolved + "\" has no unit. Write \"" + resolved + "s\", or \""
-                    + resolved + "ms\" if that is meant.");
-            return null;
-        }
-        Duration value;
-        try {
-            value = DurationStyle.detectAndParse(resolved);
-        } catch (IllegalArgumentException unreadable) {
-            problems.add(attribute + " = \"" + resolved
-                    + "\" is not a duration. Write it as \"5s\", \"100ms\" or \"PT5S\".");
-            return null;
-        }
-        return valid(attribute, value, check);
-    }
-
-    /** Spring Boot would read 10 as milliseconds; the author of a lease of 10 means seconds. */
-    private static boolean isWithoutUnit(String text) {
-        return text.chars().allMatch(Character::isDigit) && !text.equals("0");
+        Duration value = resolved.isBlank() ? null : create(attribute + " = ", () -> Quantities.duration(resolved));
+        return value == null ? null : valid(attribute, value, check);
     }
 
     @Nullable

@@ -234,12 +234,12 @@ class CoordinationElectionAutoConfigurationTests {
     }
 
     @Test
-    void aGroupWithoutPropertiesIsRefusedAsOthersWouldBePassedOver() {
-        context.withPropertyValues("coordination.election.groups.other=")
+    void aGroupWithAValueInPlaceOfPropertiesIsRefused() {
+        context.withPropertyValues("coordination.election.groups.other=high")
                 .run(started -> assertThat(started)
                         .getFailure()
                         .rootCause()
-                        .hasMessageContaining("at least one property of its own, such as priority: 0"));
+                        .hasMessageContaining("such as coordination.election.groups.other.priority"));
     }
 
     @Test

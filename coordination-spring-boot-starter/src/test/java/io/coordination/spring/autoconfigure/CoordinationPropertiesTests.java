@@ -89,7 +89,7 @@ class CoordinationPropertiesTests {
         "coordination.locks.names.my.order:ship.lease,3s,'coordination.locks.names.\"[my.order:ship]\".lease.'",
         "coordination.messages.topics.order:paid.attempts,3,'coordination.messages.topics.\"[order:paid]\".attempts.'",
         "coordination.store,pears,'Its value is one of local, peers, jdbc, redis.'",
-        "coordination.locks.lease,soon,'cannot be read as Duration'",
+        "coordination.locks.lease,soon,'is not a duration. Write it as 30s'",
         "coordination.peers.previous-members[1],box-b,'gives all of them, beginning with [0]'",
         "coordination.locks.leaze,3s,'Did you mean coordination.locks.lease?'",
         "coordination.lokcs.lease,3s,'Did you mean coordination.locks.lease?'",

@@ -18,7 +18,23 @@ final class PropertiesPage {
         # Properties
 
         `<name>` is a name that you choose. With characters other than letters, digits, `-` and `_`, write it as `"[my.name]"`.
-        Durations are written as `5s` or `PT5S`, sizes as `16MB`.
+        Durations are written as `30s`, `1m30s`, `1.5s`, `5 minutes` or `PT5S`, also in annotations. Sizes are written as `64KB`, `16MB` or `16Mi`.
+
+        An empty value, such as `${NAME:}`, stands for the default. Only for `coordination.jdbc.application` is it a value. An empty address of a member fails the start, and so does an empty `coordination.store` that overrides another.
+
+        ## Environment variables
+
+        Write a property in capitals, with `_` for each dot, and `_` or nothing for each dash: `COORDINATION_LOCKS_NAMES_SEND_INVOICES_WAIT_AT_MOST=5s`. Of a name, only the letters and digits count. So this variable fits the locks `send-invoices`, `sendInvoices` and `send.invoices`.
+
+        If a file has an entry that fits, the variable overrides one property of that entry. The entry may be empty, as in `sendInvoices:`. Without such an entry:
+
+        | variable for | applies to |
+        |---|---|
+        | a lock or a topic | the name that annotations or code use |
+        | a durable topic, or a group | the name in lower case, with `-` for `_`. A durable topic of several words also needs a listener |
+        | a member | the node id in lower case, with `.` for `_` |
+
+        The start fails if such a variable ends with no property, or fits two names in files or annotations. The variables that Kubernetes sets for services are ignored.
         """;
 
     private static final Map<String, String> HEADINGS = headings();

@@ -1,0 +1,65 @@
+package io.coordination.spring.autoconfigure;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import java.util.Locale;
+import java.util.Set;
+import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
+import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/**
+ * As {@code @ConditionalOnProperty}, but agrees with {@link CoordinationProperties}: an empty value is missing, spaces around a value do not count, and {@code no},
+ * {@code off} and {@code 0} are false.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.TYPE, ElementType.METHOD})
+@Conditional(ConditionalOnSetting.OnSetting.class)
+@interface ConditionalOnSetting {
+
+    String name();
+
+    /** By default any value that is not false. */
+    String havingValue() default "";
+
+    boolean matchIfMissing() default false;
+
+    /** Comes before the conditions that look for beans. */
+    @Order(Ordered.HIGHEST_PRECEDENCE + 40)
+    final class OnSetting extends SpringBootCondition {
+
+        private static final Set<String> FALSE = Set.of("false", "no", "off", "0");
+
+        @Override
+        public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            ConditionalOnSetting setting =
+                    metadata.getAnnotations().get(ConditionalOnSetting.class).synthesize();
+            String value = valueOf(setting.name(), context.getEnvironment());
+            if (value.isEmpty()) {
+                return new ConditionOutcome(setting.matchIfMissing(), setting.name() + " is not set");
+            }
+            return new ConditionOutcome(
+                    setting.havingValue().isEmpty() ? !FALSE.contains(value) : value.equals(setting.havingValue()),
+                    setting.name() + " is " + value);
+        }
+
+        static boolean isFalse(String name, Environment environment) {
+            return FALSE.contains(valueOf(name, environment));
+        }
+
+        private static String valueOf(String name, Environment environment) {
+            return Binder.get(environment)
+                    .bind(name, String.class)
+                    .map(value -> value.strip().toLowerCase(Locale.ROOT))
+                    .orElseGet(() -> "");
+        }
+    }
+}

@@ -1,0 +1,229 @@
+package io.coordination.spring.autoconfigure;
+
+import io.coordination.spring.settings.VariableNames;
+import io.coordination.spring.settings.VariableNames.Variable;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.boot.origin.PropertySourceOrigin;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+/**
+ * Lets environment variables reach named locks, topics, groups and members. Spring Boot alone reads {@code SEND_INVOICES_LEASE} as the property {@code
+ * invoices.lease} of the lock {@code send}. The environment of the application stays as it is.
+ */
+final class EnvironmentVariables {
+
+    private final List<ConfigurationPropertySource> sources = new ArrayList<>();
+    private final Map<ConfigurationPropertyName, String> problems = new LinkedHashMap<>();
+    private final Map<NamedSection, Map<String, Variable>> onlyInVariables = new EnumMap<>(NamedSection.class);
+
+    /** The properties under {@code coordination} whose names are spelt out, as in a file. */
+    private final List<ConfigurationProperty> spelt = new ArrayList<>();
+
+    /** A variable that names an entry, and the property of that entry unless the entry is a value. */
+    private record Parsed(
+            ConfigurationProperty variable,
+            List<String> words,
+            @Nullable String property) {}
+
+    EnvironmentVariables(Iterable<ConfigurationPropertySource> originals) {
+        for (ConfigurationPropertySource source : originals) {
+            under(PropertyNames.ROOT, source)
+                    .filter(property -> !hasVariables(source) || isSpelt(property))
+                    .forEach(spelt::add);
+        }
+        for (ConfigurationPropertySource source : originals) {
+            sources.add(
+                    hasVariables(source) && source instanceof IterableConfigurationPropertySource variables
+                            ? translated(variables)
+                            : source);
+        }
+    }
+
+    static EnvironmentVariables of(Environment environment) {
+        return new EnvironmentVariables(ConfigurationPropertySources.get(environment));
+    }
+
+    /** All sources in their order, with the variables under the names that a file would use. */
+    List<ConfigurationPropertySource> sources() {
+        return sources;
+    }
+
+    /** By property, the variables that reach no entry. */
+    Map<ConfigurationPropertyName, String> problems() {
+        return problems;
+    }
+
+    /** The entries of all sources, such as {@code coordination.locks.names.seat}. */
+    List<ConfigurationPropertyName> entries(NamedSection section) {
+        return sources.stream()
+                .flatMap(source -> under(section.prefix(), source))
+                .map(property -> property.getName().chop(section.prefix().getNumberOfElements() + 1))
+                .toList();
+    }
+
+    VariableNames names(NamedSection section) {
+        return new VariableNames(onlyInVariables.getOrDefault(section, Map.of()));
+    }
+
+    private VariableSource translated(IterableConfigurationPropertySource variables) {
+        List<ConfigurationPropertyName> hidden = new ArrayList<>(ofKubernetes(variables));
+        VariableSource ours = new VariableSource(variables, List.copyOf(hidden), Map.of());
+        Map<ConfigurationPropertyName, ConfigurationProperty> added = new LinkedHashMap<>();
+        for (NamedSection section : NamedSection.values()) {
+            hidden.add(section.prefix());
+            under(section.prefix(), ours).filter(EnvironmentVariables::isSpelt).forEach(each -> add(each, added));
+            under(section.prefix(), ours)
+                    .filter(variable -> !isSpelt(variable))
+                    .map(variable -> parse(section, variable))
+                    .filter(Objects::nonNull)
+                    // The first variable of an entry decides its key, and releases 0.1 and 0.2 read only those of one
+                    // word
+                    .sorted(Comparator.comparing((Parsed each) -> each.words().size())
+                            .thenComparing(each -> nameOf(each.variable())))
+                    .forEach(parsed -> add(section, parsed, added));
+        }
+        return new VariableSource(variables, hidden, added);
+    }
+
+    /** For a service {@code x}, Kubernetes sets {@code X_PORT=tcp://...}, {@code X_PORT_80_TCP}, {@code X_SERVICE_HOST} and more. */
+    private static List<ConfigurationPropertyName> ofKubernetes(ConfigurationPropertySource variables) {
+        return under(PropertyNames.ROOT, variables)
+                .filter(variable ->
+                        variable.getName().getLastElement(Form.UNIFORM).equals("port")
+                                && variable.getValue().toString().matches("(tcp|udp|sctp)://.*"))
+                .map(ConfigurationProperty::getName)
+                .flatMap(port -> Stream.of(port, port.getParent().append("service")))
+                .toList();
+    }
+
+    private @Nullable Parsed parse(NamedSection section, ConfigurationProperty variable) {
+        List<String> all = List.of(nameOf(variable).split("_+", -1));
+        int count = variable.getName().getNumberOfElements() - section.prefix().getNumberOfElements();
+        List<String> words = all.subList(Math.max(0, all.size() - count), all.size());
+        if (!section.hasProperties()) {
+            return new Parsed(variable, words, null);
+        }
+        List<String> properties = PropertyNames.ofEntries(section);
+        for (int end = 1; end < words.size(); end++) {
+            String rest = VariableNames.letters(String.join("", words.subList(end, words.size())));
+            for (String property : properties) {
+                if (VariableNames.letters(property).equals(rest)) {
+                    return new Parsed(variable, words.subList(0, end), property);
+                }
+            }
+        }
+        refuse(
+                variable,
+                "must end with a name and one of "
+                        + String.join(", ", properties).replace('-', '_').toUpperCase(Locale.ROOT) + ".");
+        return null;
+    }
+
+    private void add(NamedSection section, Parsed parsed, Map<ConfigurationPropertyName, ConfigurationProperty> added) {
+        ConfigurationProperty variable = parsed.variable();
+        ConfigurationPropertyName entry = entry(section, parsed);
+        if (entry != null) {
+            ConfigurationPropertyName name = parsed.property() == null ? entry : entry.append(parsed.property());
+            add(new ConfigurationProperty(name, variable.getValue(), variable.getOrigin()), added);
+        }
+    }
+
+    private void add(ConfigurationProperty variable, Map<ConfigurationPropertyName, ConfigurationProperty> added) {
+        ConfigurationProperty other = added.putIfAbsent(variable.getName(), variable);
+        if (other != null && !other.getValue().equals(variable.getValue())) {
+            refuse(variable, "has another value than " + nameOf(other) + ". Remove one of them.");
+        }
+    }
+
+    /** The entry that is spelt out elsewhere, or else a new one. Null if the variable fits several. */
+    private @Nullable ConfigurationPropertyName entry(NamedSection section, Parsed parsed) {
+        String key = String.join(section.separator(), parsed.words()).toLowerCase(Locale.ROOT);
+        Variable variable = new Variable(nameOf(parsed.variable()), key);
+        Map<String, ConfigurationPropertyName> entries = speltEntries(section);
+        List<String> fitting = variable.fitting(entries.keySet());
+        if (fitting.isEmpty()) {
+            Variable first = onlyInVariables
+                    .computeIfAbsent(section, any -> new HashMap<>())
+                    .computeIfAbsent(identity(section, key), any -> variable);
+            return section.prefix().append("[" + first.entry() + "]");
+        } else if (fitting.size() == 1) {
+            return entries.get(fitting.get(0));
+        } else if (fitting.contains(key) && (parsed.words().size() == 1 || !section.hasProperties())) {
+            return entries.get(key);
+        }
+        refuse(
+                parsed.variable(),
+                "fits several names: " + fitting
+                        + ". Refer to a variable in the entry that you mean, such as ${MY_VARIABLE}.");
+        return null;
+    }
+
+    /** The members 10.0.1.11 and 10.0.11.1 have the same digits. */
+    private static String identity(NamedSection section, String key) {
+        return section.hasProperties() ? VariableNames.letters(key) : key;
+    }
+
+    /** By key. */
+    private Map<String, ConfigurationPropertyName> speltEntries(NamedSection section) {
+        ConfigurationPropertyName prefix = section.prefix();
+        int position = prefix.getNumberOfElements();
+        Map<String, ConfigurationPropertyName> entries = new TreeMap<>();
+        spelt.stream()
+                .map(ConfigurationProperty::getName)
+                .filter(prefix::isAncestorOf)
+                .forEach(
+                        name -> entries.putIfAbsent(name.getElement(position, Form.ORIGINAL), name.chop(position + 1)));
+        return entries;
+    }
+
+    /** A variable that a placeholder reads may have any name. */
+    private void refuse(ConfigurationProperty variable, String reason) {
+        String name = nameOf(variable);
+        if (spelt.stream().noneMatch(each -> each.getValue().toString().contains("${" + name))) {
+            problems.put(variable.getName(), "The environment variable " + name + " " + reason);
+        }
+    }
+
+    private static boolean hasVariables(ConfigurationPropertySource source) {
+        return source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
+    }
+
+    /** Containers allow variables such as {@code coordination.locks.names.send-invoices.lease}. */
+    private static boolean isSpelt(ConfigurationProperty variable) {
+        return nameOf(variable).contains(".");
+    }
+
+    private static String nameOf(ConfigurationProperty variable) {
+        return variable.getOrigin() instanceof PropertySourceOrigin origin
+                ? origin.getPropertyName()
+                : variable.getName().toString();
+    }
+
+    private static Stream<ConfigurationProperty> under(
+            ConfigurationPropertyName prefix, ConfigurationPropertySource source) {
+        return source instanceof IterableConfigurationPropertySource names
+                ? names.stream()
+                        .filter(prefix::isAncestorOf)
+                        .map(source::getConfigurationProperty)
+                        .filter(Objects::nonNull)
+                : Stream.empty();
+    }
+}

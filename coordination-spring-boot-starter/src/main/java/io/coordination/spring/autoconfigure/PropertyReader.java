@@ -1,0 +1,251 @@
+package io.coordination.spring.autoconfigure;
+
+import io.coordination.spring.autoconfigure.CoordinationProperties.Store;
+import io.coordination.spring.settings.Quantities;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.AbstractBindHandler;
+import org.springframework.boot.context.properties.bind.BindContext;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Bindable.BindRestriction;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.context.properties.bind.PlaceholdersResolver;
+import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
+import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
+import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
+import org.springframework.boot.origin.Origin;
+
+/**
+ * Collects wrong properties under {@code coordination}, and goes on with their defaults. Wrong are also two values that Spring Boot accepts: a duration without a
+ * unit, which it reads as milliseconds, and a placeholder without a value, which would itself become the value, for example of the secret. An empty value stands for
+ * the default.
+ */
+final class PropertyReader extends AbstractBindHandler {
+
+    private static final Logger log = LoggerFactory.getLogger(CoordinationProperties.class);
+
+    /** Environment variables and system properties may begin with {@code coordination} by chance. */
+    private static final UnboundElementsSourceFilter FOR_US_ALONE = new UnboundElementsSourceFilter();
+
+    private static final ConfigurationPropertyName PEERS = PropertyNames.ROOT.append("peers");
+    private static final ConfigurationPropertyName APPLICATION = PropertyNames.ROOT.append("jdbc.application");
+
+    private static final String NOT_SET =
+            "It refers to a variable or property that is not set on this instance. Set it, or give a default: ${name:default}.";
+
+    private final Map<ConfigurationPropertyName, String> problems;
+    private final PlaceholdersResolver placeholders;
+    private final NoUnboundElementsBindHandler names = new NoUnboundElementsBindHandler(BindHandler.DEFAULT);
+
+    /** Leads from {@link #onStart} to {@link #onFailure}, the only method of a handler that can supply a missing value. */
+    private static final class EmptyValueException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    /** @param problems by property; complete when {@code others} are told of the end */
+    PropertyReader(
+            BindHandler others, Map<ConfigurationPropertyName, String> problems, PlaceholdersResolver placeholders) {
+        super(others);
+        this.problems = problems;
+        this.placeholders = placeholders;
+    }
+
+    @Override
+    public <T> @Nullable Bindable<T> onStart(ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
+        names.onStart(name, target, context);
+        ConfigurationProperty property = find(name, context);
+        if (property == null || context.getDepth() == 0 || !meansDefault(property, typeOf(target))) {
+            return super.onStart(name, target, context);
+        }
+        markAsRead(name, target, context);
+        boolean isFilledElsewhere = PropertyValues.isSection(typeOf(target))
+                && sources(context)
+                        .anyMatch(source -> source.containsDescendantOf(name) == ConfigurationPropertyState.PRESENT);
+        if (!isFilledElsewhere) {
+            throw new EmptyValueException();
+        }
+        return super.onStart(name, target.withBindRestrictions(BindRestriction.NO_DIRECT_PROPERTY), context);
+    }
+
+    private boolean meansDefault(ConfigurationProperty property, Class<?> type) {
+        if (type != String.class) {
+            // Spring Boot reads an empty list itself
+            return type != List.class && textOf(property).isBlank();
+        }
+        // An empty name of the application is a name, and a member without an address must not vanish
+        ConfigurationPropertyName name = property.getName();
+        return textOf(property).isEmpty()
+                && !name.equals(APPLICATION)
+                && !NamedSection.MEMBERS.prefix().isAncestorOf(name);
+    }
+
+    @Override
+    public @Nullable Object onSuccess(
+            ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
+        names.onSuccess(name, target, context, result);
+        ConfigurationProperty property = context.getConfigurationProperty();
+        if (property != null && property.getName().equals(name)) {
+            check(property, result);
+        }
+        return super.onSuccess(name, target, context, result);
+    }
+
+    /** Only warns of values with which releases 0.1 and 0.2 start. */
+    private void check(ConfigurationProperty property, Object result) {
+        ConfigurationPropertyName name = property.getName();
+        String text = textOf(property);
+        if (result instanceof Duration && Quantities.isWithoutUnit(text)) {
+            if (text.equals(property.getValue().toString())) {
+                add(name, property, "It has no unit. Write " + text + "s, or " + text + "ms if that is meant.");
+            } else {
+                log.warn("{} is {} without a unit, and is read as {}ms. Add the unit.", name, text, text);
+            }
+        } else if (result instanceof Integer && property.getValue() instanceof Double) {
+            log.warn("{} has a decimal point, and is read as {}. Write a whole number with digits only.", name, result);
+        } else if (result instanceof String read && read.contains("${")) {
+            add(name, property, NOT_SET);
+        } else if (result instanceof String read && !read.equals(read.strip())) {
+            log.warn("{} begins or ends with white space, which counts as part of its value.", name);
+        }
+    }
+
+    @Override
+    public @Nullable Object onFailure(
+            ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error) throws Exception {
+        if (context.getDepth() == 0) {
+            return super.onFailure(name, target, context, error);
+        } else if (error instanceof EmptyValueException) {
+            checkEmptyStore(name, target, context);
+            return defaultOf(name, target);
+        }
+        markAsRead(name, target, context);
+        ConfigurationProperty property = find(name, context);
+        String text = property == null ? "" : textOf(property);
+        if (error instanceof UnboundConfigurationPropertiesException) {
+            add(
+                    name,
+                    context.getConfigurationProperty(),
+                    "The place that gives an element of a list gives all of them, beginning with [0]: those of several places are not"
+                            + " joined.");
+        } else if (text.contains("${")) {
+            add(name, property, NOT_SET);
+        } else {
+            try {
+                return PropertyValues.read(name, text, typeOf(target), error);
+            } catch (IllegalArgumentException unreadable) {
+                add(name, property, String.valueOf(unreadable.getMessage()));
+            }
+        }
+        return null;
+    }
+
+    /** With the default store, instances that were meant to share their locks would not exclude each other. */
+    private void checkEmptyStore(ConfigurationPropertyName name, Bindable<?> target, BindContext context) {
+        if (typeOf(target) == Store.class) {
+            findAll(name, context)
+                    .filter(hidden -> !textOf(hidden).isBlank())
+                    .findFirst()
+                    .ifPresent(hidden -> add(
+                            name,
+                            find(name, context),
+                            "It is empty, and hides \"" + textOf(hidden) + "\" from " + hidden.getOrigin()
+                                    + ". Remove the empty one, or name a store. "
+                                    + PropertyValues.valuesOf(Store.class)));
+        }
+    }
+
+    /** Not null where there is a default, so that a group with only empty properties exists. */
+    private static @Nullable Object defaultOf(ConfigurationPropertyName name, Bindable<?> target) {
+        if (typeOf(target).isRecord()) {
+            return new Binder(List.of()).bindOrCreate(name, target, null);
+        }
+        DefaultValue given = target.getAnnotation(DefaultValue.class);
+        return given == null || given.value().length == 0 ? null : given.value()[0];
+    }
+
+    /** Spring Boot refuses properties that were not read. */
+    private void markAsRead(ConfigurationPropertyName name, Bindable<?> target, BindContext context) {
+        ConfigurationProperty property = find(name, context);
+        Object written = property == null ? "" : property.getValue();
+        names.onSuccess(name, target, context, written);
+        super.onSuccess(name, target, context, written);
+    }
+
+    @Override
+    public void onFinish(
+            ConfigurationPropertyName name, Bindable<?> target, BindContext context, @Nullable Object result)
+            throws Exception {
+        if (result instanceof CoordinationProperties properties) {
+            NamesInBrackets.check(context.getSources(), problems);
+            if (!properties.peers().enabled()) {
+                problems.keySet().removeIf(PEERS::isAncestorOf);
+            }
+            if (!properties.peers().members().isEmpty()) {
+                MembersInOnePlace.check(context.getSources(), problems);
+            }
+            checkNames(target, context);
+        }
+        super.onFinish(name, target, context, result);
+    }
+
+    private void checkNames(Bindable<?> target, BindContext context) throws Exception {
+        try {
+            names.onFinish(PropertyNames.ROOT, target, context, null);
+        } catch (UnboundConfigurationPropertiesException unknown) {
+            unknown.getUnboundProperties().stream()
+                    .filter(property -> !problems.containsKey(property.getName()))
+                    .forEach(this::unknown);
+        }
+    }
+
+    private void unknown(ConfigurationProperty property) {
+        ConfigurationPropertyName name = property.getName();
+        String nearest = PropertyNames.nearest(name);
+        ConfigurationPropertySource source = property.getSource();
+        if (source == null || FOR_US_ALONE.apply(source)) {
+            add(name, property, "There is no such property. Did you mean " + nearest + "?");
+        } else if (PropertyNames.isMisspelt(name, nearest)) {
+            log.warn("{} is not read, as there is no such property. Did you mean {}?", property.getOrigin(), nearest);
+        }
+    }
+
+    private void add(ConfigurationPropertyName name, @Nullable ConfigurationProperty property, String what) {
+        Origin origin = property == null ? null : property.getOrigin();
+        problems.put(name, origin == null ? what : what + " (" + origin + ")");
+    }
+
+    private String textOf(ConfigurationProperty property) {
+        return String.valueOf(placeholders.resolvePlaceholders(property.getValue()));
+    }
+
+    private static Class<?> typeOf(Bindable<?> target) {
+        return target.getBoxedType().resolve(Object.class);
+    }
+
+    private static @Nullable ConfigurationProperty find(ConfigurationPropertyName name, BindContext context) {
+        return findAll(name, context).findFirst().orElse(null);
+    }
+
+    private static Stream<ConfigurationProperty> findAll(ConfigurationPropertyName name, BindContext context) {
+        return sources(context)
+                .map(source -> source.getConfigurationProperty(name))
+                .filter(Objects::nonNull);
+    }
+
+    private static Stream<ConfigurationPropertySource> sources(BindContext context) {
+        return StreamSupport.stream(context.getSources().spliterator(), false);
+    }
+}

@@ -1,0 +1,90 @@
+package io.coordination.spring.autoconfigure;
+
+import io.coordination.causal.Subscriber;
+import io.coordination.spring.autoconfigure.MessageProperties.Topic;
+import io.coordination.spring.settings.VariableNames;
+import io.coordination.spring.settings.VariableNames.Variable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.env.Environment;
+
+/**
+ * Finds the settings of a topic, also those that only environment variables give. A durable topic needs its exact name at the start, because the tables are read by
+ * that name.
+ */
+final class TopicSettings {
+
+    private static final Logger log = LoggerFactory.getLogger(MessageSubscribers.class);
+
+    private static final String SPELL_IT =
+            " A durable topic needs its exact name: give it an entry under coordination.messages.topics in a configuration file, or in"
+                    + " SPRING_APPLICATION_JSON.";
+
+    private final Map<String, Topic> topics;
+    private final Set<String> durable;
+    private final VariableNames variables;
+    private final Set<String> warnedOf = ConcurrentHashMap.newKeySet();
+
+    TopicSettings(MessageProperties properties, Environment environment) {
+        topics = properties.topics();
+        durable = properties.durableTopics();
+        variables = EnvironmentVariables.of(environment).names(NamedSection.TOPICS);
+    }
+
+    /** The subscriber as the operator wants it. */
+    Subscriber<?> configured(Subscriber<?> subscriber) {
+        Topic topic = topics.get(variables.entryFor(subscriber.topic()));
+        return topic == null ? subscriber : subscriber.withOptions(topic.over(subscriber.options()));
+    }
+
+    /** The entry that says when the messages of a topic leave. */
+    String entryForPublishing(String topic) {
+        String entry = variables.entryFor(topic);
+        if (entry.equals(topic) || !durable.contains(entry)) {
+            return entry;
+        }
+        if (warnedOf.add(entry)) {
+            log.warn(
+                    "Messages of the topic \"{}\" are not durable: an environment variable makes \"{}\" durable instead.{}",
+                    topic,
+                    entry,
+                    SPELL_IT);
+        }
+        return topic;
+    }
+
+    /** @throws IllegalStateException if it is not clear which topic a variable means */
+    void check(Set<String> subscribed) {
+        List<String> problems = new ArrayList<>(variables.ambiguities(subscribed));
+        for (Variable variable : variables.byLetters().values()) {
+            if (durable.contains(variable.entry()) && !isExact(variable, variable.fitting(subscribed))) {
+                problems.add("The environment variable " + variable.name() + " is read as a setting of the topic \""
+                        + variable.entry() + "\", which has no listener here." + SPELL_IT);
+            }
+        }
+        if (!problems.isEmpty()) {
+            throw new IllegalStateException(String.join(System.lineSeparator(), problems));
+        }
+        Set<String> used = subscribed.stream().map(variables::entryFor).collect(Collectors.toSet());
+        topics.keySet().stream()
+                .filter(topic -> !used.contains(topic))
+                .forEach(topic -> log.debug(
+                        "coordination.messages.topics has settings for the topic \"{}\", which nobody subscribes to at"
+                                + " start-up",
+                        topic));
+    }
+
+    /** Without a listener, only a name of one word is taken as it is. */
+    private static boolean isExact(Variable variable, List<String> subscribed) {
+        return subscribed.isEmpty()
+                ? variable.name().toLowerCase(Locale.ROOT).contains("_" + variable.entry() + "_")
+                : subscribed.contains(variable.entry());
+    }
+}

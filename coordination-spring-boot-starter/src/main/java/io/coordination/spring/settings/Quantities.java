@@ -1,0 +1,128 @@
+package io.coordination.spring.settings;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.util.unit.DataSize;
+
+/**
+ * Reads durations, sizes and numbers. Each method throws {@link IllegalArgumentException} for a text that it cannot read. The message begins with that text, and has
+ * a valid example.
+ */
+public final class Quantities {
+
+    /** Refuses 1.500, which is 1500 in many countries. */
+    private static final Pattern PART =
+            Pattern.compile("\\G(?![1-9]\\d{0,2}\\.\\d{3}(?!\\d))(\\d+(?:\\.\\d+)?|\\.\\d+) *([a-zµ]+) *");
+
+    private static final Pattern WHOLE_NUMBER = Pattern.compile("[+-]?\\d+(_\\d+)*");
+
+    private static final Map<String, Long> NANOSECONDS = bySpelling(Map.of(
+            "ns nanos nanosecond nanoseconds", nanos(ChronoUnit.NANOS),
+            "us µs micros microsecond microseconds", nanos(ChronoUnit.MICROS),
+            "ms msec msecs millis millisecond milliseconds", nanos(ChronoUnit.MILLIS),
+            "s sec secs second seconds", nanos(ChronoUnit.SECONDS),
+            "m min mins minute minutes", nanos(ChronoUnit.MINUTES),
+            "h hr hrs hour hours", nanos(ChronoUnit.HOURS),
+            "d day days", nanos(ChronoUnit.DAYS),
+            "w week weeks", nanos(ChronoUnit.WEEKS)));
+
+    private static final Map<String, Long> BYTES = bySpelling(
+            Map.of("b byte bytes", 1L, "k kb ki kib", 1L << 10, "m mb mi mib", 1L << 20, "g gb gi gib", 1L << 30));
+
+    private Quantities() {}
+
+    /** Reads Spring Boot's forms, and others such as {@code 30 s}, {@code 5 minutes}, {@code 1.5s} and {@code 1m30s}. */
+    public static Duration duration(String text) {
+        String plain = plain(text);
+        if (isWithoutUnit(plain)) {
+            throw refused(text, "has no unit. Write " + plain + "s, or " + plain + "ms if that is meant.");
+        }
+        try {
+            return DurationStyle.detectAndParse(plain);
+        } catch (IllegalArgumentException otherForm) {
+            Long nanos = sum(plain, NANOSECONDS);
+            if (nanos == null) {
+                throw refused(text, "is not a duration. Write it as 30s, 500ms, 1m30s, 2h or 7d.");
+            }
+            return Duration.ofNanos(nanos);
+        }
+    }
+
+    /** Spring Boot would read 10 as milliseconds; the author of a lease of 10 means seconds. */
+    public static boolean isWithoutUnit(String duration) {
+        return duration.matches("\\+?0*[1-9]\\d*");
+    }
+
+    /** Reads forms such as {@code 16MB}, {@code 16 mb}, {@code 16Mi} and {@code 1.5M}. A kilobyte has 1024 bytes, as in Spring. */
+    public static DataSize size(String text) {
+        Long bytes = sum(plain(text), BYTES);
+        if (bytes == null) {
+            throw refused(text, "is not a size. Write it as 512B, 64KB or 16MB.");
+        }
+        return DataSize.ofBytes(bytes);
+    }
+
+    /** Also reads {@code 10_000}, as YAML does. */
+    public static int number(String text) {
+        String plain = plain(text);
+        if (!WHOLE_NUMBER.matcher(plain).matches()) {
+            throw refused(text, "is not a whole number. Write it with digits only, such as 5 or 10000.");
+        }
+        BigInteger number = new BigInteger(plain.replace("_", ""));
+        if (number.bitLength() >= Integer.SIZE) {
+            throw refused(text, "is out of range. The maximum is " + Integer.MAX_VALUE + ".");
+        }
+        return number.intValue();
+    }
+
+    /** Null unless the text consists of numbers with units, from the largest unit to the smallest, and their sum fits a long. */
+    private static @Nullable Long sum(String text, Map<String, Long> units) {
+        Matcher part = PART.matcher(text.toLowerCase(Locale.ROOT));
+        BigDecimal sum = BigDecimal.ZERO;
+        long previous = Long.MAX_VALUE;
+        while (part.find()) {
+            Long unit = units.get(part.group(2));
+            if (unit == null || unit >= previous) {
+                return null;
+            }
+            previous = unit;
+            sum = sum.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit)));
+            if (part.end() == text.length()) {
+                return sum.toBigInteger().bitLength() < Long.SIZE ? sum.longValue() : null;
+            }
+        }
+        return null;
+    }
+
+    /** Text that is copied from a page may have spaces that do not break. */
+    private static String plain(String text) {
+        return text.replaceAll("\\h", " ").strip();
+    }
+
+    private static IllegalArgumentException refused(String text, String reason) {
+        return new IllegalArgumentException("\"" + text + "\" " + reason);
+    }
+
+    private static long nanos(ChronoUnit unit) {
+        return unit.getDuration().toNanos();
+    }
+
+    private static Map<String, Long> bySpelling(Map<String, Long> units) {
+        Map<String, Long> all = new HashMap<>();
+        units.forEach((spellings, value) -> {
+            for (String spelling : spellings.split(" ", -1)) {
+                all.put(spelling, value);
+            }
+        });
+        return all;
+    }
+}

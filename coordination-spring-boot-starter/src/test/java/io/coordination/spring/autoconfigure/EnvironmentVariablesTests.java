@@ -1,0 +1,306 @@
+package io.coordination.spring.autoconfigure;
+
+import static io.coordination.spring.autoconfigure.Typed.application;
+import static io.coordination.spring.autoconfigure.Typed.bound;
+import static io.coordination.spring.autoconfigure.Typed.refusal;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+
+import io.coordination.annotation.WithLock;
+import io.coordination.election.InstanceCoordinator;
+import io.coordination.lock.AcquireAnswer;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.LeaseRequest;
+import io.coordination.lock.LeaseStore;
+import io.coordination.lock.LocalLeaseStore;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.ReleaseAnswer;
+import io.coordination.lock.RenewAnswer;
+import io.coordination.lock.Resource;
+import io.coordination.lock.Ticket;
+import io.coordination.runtime.SystemTimeSource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+@ExtendWith(OutputCaptureExtension.class)
+class EnvironmentVariablesTests {
+
+    private static final String LOCKS = "COORDINATION_LOCKS_NAMES_";
+    private static final String MEMBERS = "COORDINATION_PEERS_MEMBERS_";
+    private static final String SECRET = "COORDINATION_PEERS_SECRET=a secret for tests only";
+
+    private final RecordingStore store = new RecordingStore();
+
+    @ParameterizedTest
+    @CsvSource({
+        "send-invoices,SEND_INVOICES",
+        "send-invoices,SENDINVOICES",
+        "send-invoices,SEND-INVOICES",
+        "send_invoices,SEND_INVOICES",
+        "sendInvoices,SEND_INVOICES",
+        "Billing.sendInvoices,BILLING_SEND_INVOICES",
+        "order:ship,ORDER_SHIP",
+        "export-2024-v2,EXPORT_2024_V2",
+        "7,7",
+        "Größe-1,GRÖSSE_1",
+        "renew-lease,RENEW_LEASE",
+        "seat,SEAT"
+    })
+    void aVariableSetsTheLeaseOfALockInAnnotationsCodeAndFiles(String name, String spelling) {
+        String variable = LOCKS + spelling + "_LEASE=77s";
+        String file = "coordination.locks.names: {\"[" + name + "]\": {lease: 5s, maximum-hold: 3m}}";
+
+        withStore(application("lock: '" + name + "'", variable))
+                .withBean(Invoices.class)
+                .run(started -> started.getBean(Invoices.class).send());
+        assertThat(store.leases.remove(name)).hasSeconds(77);
+
+        withStore(application("", variable)).run(started -> {
+            started.getBean(DistributedLockManager.class).run(Resource.of(name, "7"), lease -> {});
+            started.getBean(DistributedLockManager.class).run(Resource.named("other"), lease -> {});
+        });
+        assertThat(store.leases.remove(name)).hasSeconds(77);
+        assertThat(store.leases.remove("other")).hasSeconds(30);
+
+        assertThat(options(application(file, variable), name))
+                .extracting(LockOptions::lease, LockOptions::maximumHold)
+                .containsExactly(ofSeconds(77), ofSeconds(180));
+    }
+
+    @Test
+    void variablesInSeveralSpellingsAddToAnEntryOfAFile() {
+        var application = application(
+                "coordination.locks.names.send-invoices: {lease: 5s, wait-at-most: 1s, renew: false}",
+                LOCKS + "SEND_INVOICES_WAIT_AT_MOST=7s",
+                LOCKS + "SENDINVOICES_MAXIMUMHOLD=8s",
+                LOCKS + "SEND_INVOICES_MINIMUM_HOLD=2 s",
+                LOCKS + "SEND_INVOICES_PERMITS=3");
+
+        assertThat(options(application, "send-invoices"))
+                .isEqualTo(LockOptions.defaults()
+                        .withLease(ofSeconds(5))
+                        .withRenew(false)
+                        .withWaitAtMost(ofSeconds(7))
+                        .withMaximumHold(ofSeconds(8))
+                        .withMinimumHold(ofSeconds(2))
+                        .withPermits(3));
+        assertThat(options(application, "sendInvoices")).isEqualTo(LockOptions.defaults());
+    }
+
+    @Test
+    void theCommandLineOverridesAVariable() {
+        var application = application("", LOCKS + "SEND_INVOICES_LEASE=7s", LOCKS + "SEND_INVOICES_WAITATMOST=8s")
+                .withPropertyValues("coordination.locks.names.send-invoices.lease=9s");
+
+        assertThat(options(application, "send-invoices"))
+                .extracting(LockOptions::lease, LockOptions::waitAtMost)
+                .containsExactly(ofSeconds(9), ofSeconds(8));
+    }
+
+    @Test
+    void aVariableWithDotsHasAnExactName() {
+        var application = application("", "coordination.locks.names.sendInvoices.lease=7s");
+
+        assertThat(options(application, "sendInvoices").lease()).hasSeconds(7);
+        assertThat(options(application, "send-invoices").lease()).hasSeconds(30);
+    }
+
+    @Test
+    void variablesThatReachNoEntryAreAllReported() {
+        var application = application(
+                "coordination.locks.names: {\"[order.ship]\": {lease: 5s}, order-ship: {lease: 6s}}",
+                LOCKS + "ORDER_SHIP_LEASE=7s",
+                LOCKS + "SEND_INVOICES_LEASE_TIME=7s",
+                LOCKS + "LEASE=7s",
+                LOCKS + "SEAT_MAP_LEASE=7s",
+                LOCKS + "SEATMAP_LEASE=8s",
+                LOCKS + "SEAT_MAP_WAIT_AT_MOST=soon",
+                LOCKS + "SEAT_MAP_PERMITS=0");
+
+        assertThat(refusal(application))
+                .contains(LOCKS + "ORDER_SHIP_LEASE fits several names: [order-ship, order.ship]")
+                .contains(LOCKS + "SEND_INVOICES_LEASE_TIME must end with a name and one of LEASE, WAIT_AT_MOST, ")
+                .contains(LOCKS + "LEASE must end with a name")
+                .contains(LOCKS + "SEAT_MAP_LEASE has another value than " + LOCKS + "SEATMAP_LEASE")
+                .contains("\"soon\" is not a duration", LOCKS + "SEAT_MAP_WAIT_AT_MOST")
+                .contains("locks.names[seatmap].permits");
+    }
+
+    @Test
+    void aVariableThatFitsTwoAnnotatedLocksIsRefusedUntilAFileNamesOne() {
+        String variable = LOCKS + "SEND_INVOICES_LEASE=77s";
+        var ambiguous = application("lock: send-invoices", variable);
+        var named = application("{lock: send-invoices, coordination.locks.names.sendInvoices: }", variable);
+
+        assertThat(refusal(ambiguous.withBean(Invoices.class).withBean(Reminders.class)))
+                .contains(LOCKS + "SEND_INVOICES_LEASE fits several names: [send-invoices, sendInvoices]");
+        withStore(named).withBean(Invoices.class).withBean(Reminders.class).run(started -> {
+            started.getBean(Invoices.class).send();
+            started.getBean(Reminders.class).send();
+        });
+        assertThat(store.leases)
+                .containsOnly(entry("send-invoices", ofSeconds(9)), entry("sendInvoices", ofSeconds(77)));
+    }
+
+    @Test
+    void aVariableThatAPlaceholderReadsMayHaveAnyName() {
+        var application =
+                application("coordination.locks.names.seat.lease: ${" + LOCKS + "SEAT_TTL}", LOCKS + "SEAT_TTL=7s");
+
+        assertThat(options(application, "seat").lease()).hasSeconds(7);
+    }
+
+    @Test
+    void variablesChangeAndDeclareGroups() {
+        application(
+                        "coordination.election.groups.nightlyJobs: {lease: 20s, priority: 1}",
+                        "COORDINATION_ELECTION_GROUPS_NIGHTLY_JOBS_PRIORITY=7",
+                        "COORDINATION_ELECTION_GROUPS_CLEAN_UP_MAY_LEAD=false",
+                        "COORDINATION_ELECTION_GROUPS_EXPIRY_STOPWITHIN=5s")
+                .withConfiguration(AutoConfigurations.of(CoordinationElectionAutoConfiguration.class))
+                .run(started -> {
+                    InstanceCoordinator coordinator = started.getBean(InstanceCoordinator.class);
+                    assertThat(coordinator.groups()).hasSize(3);
+                    assertThat(coordinator.status("nightlyJobs").settings().priority())
+                            .isEqualTo(7);
+                    assertThat(coordinator.status("nightlyJobs").settings().lease())
+                            .hasSeconds(20);
+                    assertThat(coordinator.status("clean-up").settings().mayLead())
+                            .isFalse();
+                    assertThat(coordinator.status("expiry").settings().stopWithin())
+                            .hasSeconds(5);
+                });
+    }
+
+    @Test
+    void variablesChangeTheAddressesOfMembers() {
+        var application = application(
+                "coordination: {node-id: box-a, peers.members: {box-a: 'ws://a:1', box-b: 'ws://b:1', box-2: 'ws://c:1'}}",
+                SECRET,
+                MEMBERS + "BOX_A=ws://a:2",
+                MEMBERS + "BOX2=ws://c:2");
+
+        assertThat(bound(application).peers().members())
+                .containsOnly(entry("box-a", "ws://a:2"), entry("box-b", "ws://b:1"), entry("box-2", "ws://c:2"));
+    }
+
+    @Test
+    void membersThatOnlyVariablesListHaveDots() {
+        String[] variables = {
+            SECRET, MEMBERS + "10_0_1_11=ws://a:1", MEMBERS + "10_0_11_1=ws://b:1", MEMBERS + "BOX_C=ws://c:1"
+        };
+
+        assertThat(bound(application("coordination.node-id: box.c", variables))
+                        .peers()
+                        .members())
+                .containsOnlyKeys("10.0.1.11", "10.0.11.1", "box.c");
+        assertThat(refusal(application("coordination.node-id: box-c", variables)))
+                .contains("\"box-c\" is not a key", "An environment variable cannot spell this node id");
+    }
+
+    @Test
+    void variablesOfOtherPropertiesKeepSpringBootsRules() {
+        CoordinationProperties properties = bound(application(
+                "",
+                "COORDINATION_LOCKS_WAIT_AT_MOST=7s",
+                "COORDINATION_LOCKS_MAXIMUMHOLD=8s",
+                "COORDINATION_PEERS_PREVIOUS_MEMBERS_0=box-a"));
+
+        assertThat(properties.locks().waitAtMost()).hasSeconds(7);
+        assertThat(properties.locks().maximumHold()).hasSeconds(8);
+        assertThat(properties.peers().previousMembers()).containsExactly("box-a");
+    }
+
+    @Test
+    void theVariablesOfKubernetesServicesChangeNothing(CapturedOutput output) {
+        List<String> variables = new ArrayList<>();
+        for (String service : List.of(
+                "", "_X", "_PEERS", "_REDIS", "_STORE", "_NODE_ID", "_LOCKS_LEASE", "_LOCKS_NAMES", "_PEERS_MEMBERS")) {
+            for (String rest : List.of(
+                    "_SERVICE_HOST=10.3.2.1",
+                    "_SERVICE_PORT=80",
+                    "_SERVICE_PORT_HTTP=80",
+                    "_PORT=tcp://10.3.2.1:80",
+                    "_PORT_80_TCP=tcp://10.3.2.1:80",
+                    "_PORT_80_TCP_PROTO=tcp",
+                    "_PORT_80_TCP_PORT=80",
+                    "_PORT_80_TCP_ADDR=10.3.2.1")) {
+                variables.add("COORDINATION" + service + rest);
+            }
+        }
+
+        assertThat(bound(application("", variables.toArray(String[]::new)))).isEqualTo(bound(application("")));
+        assertThat(output).doesNotContain("is not read");
+    }
+
+    @Test
+    void everyMapOfThePropertiesIsANamedSection() {
+        assertThat(new ConfigurationMetadata()
+                        .propertiesWithThoseUnderNames().keySet().stream()
+                                .filter(name -> name.contains(".<name>."))
+                                .map(name -> name.substring(0, name.indexOf(".<name>"))))
+                .isNotEmpty()
+                .isSubsetOf(Arrays.stream(NamedSection.values())
+                        .map(section -> section.prefix().toString())
+                        .toList());
+    }
+
+    private ApplicationContextRunner withStore(ApplicationContextRunner application) {
+        return application.withBean(LeaseStore.class, () -> store);
+    }
+
+    private static LockOptions options(ApplicationContextRunner application, String name) {
+        LockOptions[] options = new LockOptions[1];
+        application.run(started ->
+                options[0] = started.getBean(DistributedLockManager.class).optionsFor(Resource.named(name)));
+        return options[0];
+    }
+
+    static class Invoices {
+
+        @WithLock(name = "${lock}", lease = "9s")
+        public void send() {}
+    }
+
+    static class Reminders {
+
+        @WithLock("sendInvoices")
+        public void send() {}
+    }
+
+    /** Notes the lease that each lock name asks for. */
+    private static final class RecordingStore implements LeaseStore {
+        final Map<String, Duration> leases = new ConcurrentHashMap<>();
+        private final LeaseStore real = new LocalLeaseStore(new SystemTimeSource());
+
+        @Override
+        public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
+            leases.put(request.resource().name(), request.lease());
+            real.acquire(request, reply);
+        }
+
+        @Override
+        public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
+            real.renew(request, reply);
+        }
+
+        @Override
+        public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
+            real.release(resource, ticket, reply);
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package io.coordination.spring.autoconfigure;
+
+import static io.coordination.spring.autoconfigure.Typed.refusal;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.coordination.annotation.CausalListener;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.DeadLetter;
+import io.coordination.causal.KeptDeadLetters;
+import io.coordination.causal.MessageId;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+@ExtendWith(OutputCaptureExtension.class)
+class TopicVariablesTests {
+
+    private static final String TOPICS = "COORDINATION_MESSAGES_TOPICS_";
+
+    private final DataSource database =
+            new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+
+    @Test
+    void variablesReachAListener() {
+        application("topic: order.paid", TOPICS + "ORDER_PAID_ATTEMPTS=2", TOPICS + "ORDERPAID_FIRST_BACKOFF=1ms")
+                .withBean(Failing.class)
+                .run(started -> {
+                    started.getBean(CrossInstanceSynchronizer.class).publish("order.paid", "7");
+
+                    await().untilAsserted(() -> assertThat(
+                                    started.getBean(KeptDeadLetters.class).inMemory())
+                            .extracting(DeadLetter::attempts)
+                            .containsExactly(2));
+                });
+    }
+
+    @Test
+    void aVariableLetsATopicThatOnlyCodeNamesWaitForTheCommit() {
+        application("", TOPICS + "ORDER_PAID_PUBLISH=after-commit").run(started -> {
+            CompletableFuture<MessageId> sent = new TransactionTemplate(
+                            started.getBean(PlatformTransactionManager.class))
+                    .execute(transaction -> {
+                        transaction.setRollbackOnly();
+                        return publish(started, "orderPaid");
+                    });
+
+            assertThat(sent.handle((id, failure) -> failure).get(30, TimeUnit.SECONDS))
+                    .isNotNull();
+        });
+    }
+
+    @Test
+    void aVariableMakesATopicDurableWhoseNameAListenerOrAFileConfirms() {
+        String variable = TOPICS + "ORDER_PAID_PUBLISH=durable";
+
+        application("topic: order-paid", variable, TOPICS + "ORDER_PAID_TIMEOUT=1 min")
+                .withBean(Failing.class)
+                .run(started -> assertThat(isStored(started, "order-paid")).isTrue());
+        application("coordination.messages.topics.orderPaid:", variable)
+                .run(started -> assertThat(isStored(started, "orderPaid")).isTrue());
+    }
+
+    @Test
+    void aDurableTopicWhoseNameIsNotClearIsRefused() {
+        String advice = "A durable topic needs its exact name";
+
+        assertThat(refusal(application("", TOPICS + "ORDER_PAID_PUBLISH=durable")))
+                .contains(TOPICS + "ORDER_PAID_PUBLISH", advice);
+        assertThat(refusal(application("topic: order.paid", TOPICS + "ORDERPAID_PUBLISH=durable")
+                        .withBean(Failing.class)))
+                .contains(TOPICS + "ORDERPAID_PUBLISH", advice);
+    }
+
+    @Test
+    void aDurableTopicOfOneWordIsInLowerCaseAndOtherSpellingsAreWarnedOf(CapturedOutput output) {
+        application("", TOPICS + "SALES_PUBLISH=durable").run(started -> {
+            assertThat(isStored(started, "sales")).isTrue();
+            assertThat(isStored(started, "Sales")).isFalse();
+            assertThat(isStored(started, "Sales")).isFalse();
+        });
+
+        assertThat(output).containsOnlyOnce("Messages of the topic \"Sales\" are not durable");
+    }
+
+    @Test
+    void aVariableThatFitsTheTopicsOfTwoListenersIsRefused() {
+        assertThat(refusal(application("topic: order.paid", TOPICS + "ORDER_PAID_ATTEMPTS=2")
+                        .withBean(Failing.class)
+                        .withBean(Other.class)))
+                .contains("ORDER_PAID_ATTEMPTS fits several names: [order.paid, orderPaid]");
+    }
+
+    private boolean isStored(ApplicationContext application, String topic) {
+        Integer rows = new TransactionTemplate(application.getBean(PlatformTransactionManager.class))
+                .execute(transaction -> {
+                    transaction.setRollbackOnly();
+                    var unused = publish(application, topic);
+                    return new JdbcTemplate(database)
+                            .queryForObject("select count(*) from coordination_outbox", Integer.class);
+                });
+        return rows == 1;
+    }
+
+    private static CompletableFuture<MessageId> publish(ApplicationContext application, String topic) {
+        return application
+                .getBean(CrossInstanceSynchronizer.class)
+                .publish(topic, "7")
+                .toCompletableFuture();
+    }
+
+    private ApplicationContextRunner application(String yaml, String... variables) {
+        return Typed.application(yaml, variables)
+                .withPropertyValues("coordination.jdbc.initialize-schema=always")
+                .withBean(DataSource.class, () -> database)
+                .withBean(PlatformTransactionManager.class, () -> new DataSourceTransactionManager(database))
+                .withConfiguration(AutoConfigurations.of(
+                        CoordinationMessagesAutoConfiguration.class,
+                        CoordinationOperationsAutoConfiguration.class,
+                        JdbcFencingAutoConfiguration.class,
+                        JdbcOutboxAutoConfiguration.class,
+                        DurableTopicsAutoConfiguration.class));
+    }
+
+    static class Failing {
+
+        @CausalListener("${topic}")
+        public void on(String order) {
+            throw new IllegalStateException("no such order");
+        }
+    }
+
+    static class Other {
+
+        @CausalListener("orderPaid")
+        public void on(String order) {}
+    }
+}

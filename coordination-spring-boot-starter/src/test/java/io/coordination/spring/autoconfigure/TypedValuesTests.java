@@ -1,0 +1,297 @@
+package io.coordination.spring.autoconfigure;
+
+import static io.coordination.spring.autoconfigure.Typed.application;
+import static io.coordination.spring.autoconfigure.Typed.bound;
+import static io.coordination.spring.autoconfigure.Typed.refusal;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.annotation.WithLock;
+import io.coordination.election.GroupSettings;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.spring.actuate.CoordinationNode;
+import io.coordination.spring.adapter.SideBySide;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBinding;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
+import org.springframework.core.convert.converter.Converter;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.util.unit.DataSize;
+
+@ExtendWith(OutputCaptureExtension.class)
+class TypedValuesTests {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "''", "~", "${NOT_SET:}"})
+    void everyEmptyPropertyOfAFileHasItsDefault(String empty) {
+        String file = properties().stream().map(name -> name + ": " + empty).collect(Collectors.joining("\n"));
+
+        assertThat(bound(application(file))).isEqualTo(bound(application("")));
+    }
+
+    @Test
+    void everyEmptyVariableSetsItsPropertyBackToTheDefault() {
+        String[] variables = properties().stream()
+                .map(name -> name.replaceAll("[.-]", "_").toUpperCase(Locale.ROOT) + "=")
+                .toArray(String[]::new);
+
+        assertThat(bound(application("coordination: {node-id: a, locks.lease: 5s, locks.renew: false}", variables)))
+                .isEqualTo(bound(application("")));
+    }
+
+    /** Without the one for which an empty text is a value. */
+    private static List<String> properties() {
+        return new ConfigurationMetadata()
+                .propertiesWithThoseUnderNames().keySet().stream()
+                        .filter(name -> name.startsWith("coordination.") && !name.contains("<name>"))
+                        .filter(name -> !name.endsWith("jdbc.application"))
+                        .toList();
+    }
+
+    @Test
+    void emptySectionsHideNothing() {
+        String sections = "coordination: {peers: , jdbc: {}, operations.durable: , election.groups: , locks: }";
+
+        assertThat(bound(application("coordination:"))).isEqualTo(bound(application("")));
+        assertThat(bound(application(sections))).isEqualTo(bound(application("")));
+        assertThat(bound(application(sections, "COORDINATION_LOCKS_LEASE=5s"))
+                        .locks()
+                        .lease())
+                .hasSeconds(5);
+    }
+
+    @Test
+    void anEmptyGroupHasTheDefaultsAndThePropertiesOfOtherPlaces() {
+        var groups = bound(application(
+                        "coordination.election.groups: {bare: , unset: {lease: '${NOT_SET:}'}, filled: }",
+                        "COORDINATION_ELECTION_GROUPS_FILLED_PRIORITY=7"))
+                .election()
+                .groups();
+
+        assertThat(groups.get("bare").settings()).isEqualTo(GroupSettings.defaults());
+        assertThat(groups.get("unset").settings()).isEqualTo(GroupSettings.defaults());
+        assertThat(groups.get("filled").priority()).isEqualTo(7);
+    }
+
+    @Test
+    void anEmptyStoreIsWarnedOfAsAMissingOne(CapturedOutput output) {
+        application("coordination.store:").run(started -> assertThat(started).hasNotFailed());
+
+        assertThat(output).contains("Coordination is limited to this JVM");
+    }
+
+    @Test
+    void withAnEmptyStoreListedMembersVote() {
+        application(
+                        "coordination: {node-id: a, peers: {members.a: 'ws://127.0.0.1:1', port: 0, address: 127.0.0.1}}",
+                        "COORDINATION_STORE=",
+                        "COORDINATION_PEERS_SECRET=a secret for tests only")
+                .withConfiguration(AutoConfigurations.of(CoordinationPeersAutoConfiguration.class))
+                .run(started -> assertThat(
+                                started.getBean(CoordinationNode.class).store())
+                        .isEqualTo("peers"));
+    }
+
+    @Test
+    void emptyValuesThatWouldDoHarmAreRefused() {
+        assertThat(refusal(application(
+                        "coordination: {store: jdbc, stoer: , node-id: a, peers.members: {a: 'ws://a:1', b: }}",
+                        "COORDINATION_STORE=")))
+                .contains("coordination.store: It is empty, and hides \"jdbc\"")
+                .contains("coordination.stoer: There is no such property. Did you mean coordination.store?")
+                .contains("peers.members[b]", "An address is ws://host:port");
+    }
+
+    @Test
+    void anEmptyNameOfTheApplicationIsAName() {
+        assertThat(bound(application("coordination.jdbc.application:")).jdbc().application())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'',false", "no,false", "OFF,false", "0,false", "'false ',false", "yes,true", "on,true", "' true',true"
+    })
+    void beansFollowASwitchInEachSpelling(String value, boolean isOn) {
+        application("", "COORDINATION_SIDE_BY_SIDE=" + value).run(started -> {
+            assertThat(started.getBean(CoordinationProperties.class).sideBySide())
+                    .isEqualTo(isOn);
+            assertThat(started.getBeansOfType(SideBySide.class)).hasSize(isOn ? 1 : 0);
+        });
+    }
+
+    @Test
+    void spacesAroundAStoreDoNotCount() {
+        application("coordination: {store: 'JDBC ', peers.enabled: 'no', jdbc.initialize-schema: always}")
+                .withBean(
+                        DataSource.class,
+                        () -> new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1"))
+                .withConfiguration(AutoConfigurations.of(
+                        JdbcLocksAutoConfiguration.class, CoordinationDiscoveryAutoConfiguration.class))
+                .run(started -> assertThat(
+                                started.getBean(CoordinationNode.class).store())
+                        .isEqualTo("jdbc"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "postgres,jdbc",
+        "PostgreSQL,jdbc",
+        "mysql,jdbc",
+        "mariadb,jdbc",
+        "h2,jdbc",
+        "database,jdbc",
+        "db,jdbc",
+        "sql,jdbc",
+        "r2dbc,jdbc",
+        "valkey,redis",
+        "in-memory,local"
+    })
+    void aProductAsStoreNamesTheRightValue(String product, String store) {
+        assertThat(refusal(application("coordination.store: " + product)))
+                .contains("use " + store + ". Its value is one of local, peers, jdbc, redis.");
+    }
+
+    @Test
+    void quantitiesAreReadInOtherFormsThanSpringBoots() {
+        CoordinationProperties properties = bound(application(
+                "coordination: {locks: {lease: 45 s, maximum-hold: 1m30s}, messages.buffered-bytes: 32Mi}",
+                "COORDINATION_LOCKS_MAXIMUM_WAITING=20_000",
+                "COORDINATION_PEERS_GRANT=1.5s"));
+
+        assertThat(properties.locks().lease()).hasSeconds(45);
+        assertThat(properties.locks().maximumHold()).hasSeconds(90);
+        assertThat(properties.locks().maximumWaiting()).isEqualTo(20_000);
+        assertThat(properties.peers().grant()).hasMillis(1500);
+        assertThat(properties.messages().bufferedBytes()).isEqualTo(DataSize.ofMegabytes(32));
+    }
+
+    @Test
+    void annotationsReadTheSameForms() {
+        application("lease: 5 minutes")
+                .withBean(Invoices.class)
+                .run(started -> assertThat(started.getBean(Invoices.class).remaining())
+                        .isBetween(Duration.ofMinutes(1), Duration.ofMinutes(5)));
+        assertThat(refusal(application("lease: 1m30").withBean(Invoices.class)))
+                .contains("lease = \"1m30\" is not a duration. Write it as 30s, ");
+    }
+
+    @Test
+    void valuesOfAllTypesAreRefusedAtOnceWithExamples() {
+        assertThat(refusal(application("""
+            coordination:
+              jdbc: true
+              locks: {lease: 1m30, renew: maybe, when-busy: wait, max-retries: 10k, minimum-hold: '${NOT_SET}'}
+              messages: {buffered-bytes: lots, topics: sales}
+              operations.timeout: 366 days
+            """)))
+                .contains(
+                        "coordination.jdbc: It takes no value. Set the properties under it, such as coordination.jdbc.")
+                .contains("coordination.locks.lease: \"1m30\" is not a duration. Write it as 30s, ")
+                .contains("coordination.locks.renew: Its value is true or false, but was \"maybe\".")
+                .contains("coordination.locks.when-busy: Its value is one of fail, skip.")
+                .contains("coordination.locks.max-retries: \"10k\" is not a whole number.")
+                .contains("coordination.locks.minimum-hold: It refers to a variable")
+                .contains("coordination.messages.buffered-bytes: \"lots\" is not a size. Write it as ")
+                .contains("coordination.messages.topics: It takes no value.")
+                .contains("operations.timeout", "365 days");
+    }
+
+    @Test
+    void doubtfulValuesOfEarlierReleasesAreWarnedOf(CapturedOutput output) {
+        CoordinationProperties properties = bound(application(
+                "coordination: {node-id: 'a ', locks: {wait-at-most: '${WAIT:5000}', maximum-waiting: 10.000}}"));
+
+        assertThat(properties.locks().waitAtMost()).hasSeconds(5);
+        assertThat(output)
+                .contains("coordination.node-id begins or ends with white space")
+                .contains("coordination.locks.wait-at-most is 5000 without a unit, and is read as 5000ms")
+                .contains("coordination.locks.maximum-waiting has a decimal point, and is read as 10.");
+    }
+
+    @Test
+    void aByteOrderMarkBeforeANamedLockIsNoProblem() {
+        var application =
+                application("").withPropertyValues("\u00ef\u00bb\u00bfcoordination.locks.names.seat.lease=3s");
+
+        assertThat(bound(application).locks().names().get("seat").lease()).hasSeconds(3);
+    }
+
+    @Test
+    void thePropertiesOfTheApplicationAreBoundAsWithoutTheStarter() {
+        application("shop.timeout: 5000", "SHOP_LIMITS_SEND_INVOICES=7")
+                .withUserConfiguration(WithShop.class)
+                .run(started -> assertThat(started.getBean(Shop.class))
+                        .isEqualTo(new Shop(Duration.ofSeconds(5), Map.of("send.invoices", 7))));
+        assertThat(refusal(application("shop.timeout: 30 s").withUserConfiguration(WithShop.class)))
+                .contains("'30 s' is not a valid duration");
+    }
+
+    @Test
+    void theConvertersAndPlaceholdersOfTheApplicationApply() {
+        var application = application("coordination.locks.lease: '${lease}'").withUserConfiguration(OwnForms.class);
+
+        assertThat(bound(application).locks().lease()).hasSeconds(90);
+    }
+
+    static class Invoices {
+
+        @Autowired
+        DistributedLockManager locks;
+
+        @WithLock(lease = "${lease}")
+        public Duration remaining() {
+            return locks.current().orElseThrow().remaining();
+        }
+    }
+
+    @ConfigurationProperties("shop")
+    record Shop(Duration timeout, Map<String, Integer> limits) {}
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableConfigurationProperties(Shop.class)
+    static class WithShop {}
+
+    @Configuration(proxyBeanMethods = false)
+    static class OwnForms implements Converter<String, Duration> {
+
+        @Bean
+        static PropertySourcesPlaceholderConfigurer placeholders() {
+            var local = new Properties();
+            local.setProperty("lease", "00:01:30");
+            var placeholders = new PropertySourcesPlaceholderConfigurer();
+            placeholders.setProperties(local);
+            return placeholders;
+        }
+
+        @Bean
+        @ConfigurationPropertiesBinding
+        static OwnForms converter() {
+            return new OwnForms();
+        }
+
+        @Override
+        public Duration convert(String text) {
+            return Duration.between(LocalTime.MIDNIGHT, LocalTime.parse(text));
+        }
+    }
+}
