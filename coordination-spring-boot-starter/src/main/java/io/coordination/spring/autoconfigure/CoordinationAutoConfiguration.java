@@ -23,15 +23,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.TaskDecorator;
 import org.springframework.core.task.support.CompositeTaskDecorator;
@@ -45,14 +46,13 @@ public final class CoordinationAutoConfiguration {
     private static final Logger log = LoggerFactory.getLogger(CoordinationAutoConfiguration.class);
 
     @Bean
-    static StrictBinding coordinationStrictBinding(Environment environment) {
-        return new StrictBinding(environment);
+    static StrictBinding coordinationStrictBinding(ConfigurableEnvironment environment, ListableBeanFactory beans) {
+        return new StrictBinding(environment, beans);
     }
 
     @Bean
     @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class})
-    LocalLeaseStore coordinationLeaseStore(
-            CoordinationProperties properties, TimeSource time, Environment environment) {
+    LocalLeaseStore coordinationLeaseStore(CoordinationProperties properties, TimeSource time) {
         Store wanted = properties.effectiveStore();
         if (wanted == Store.JDBC || wanted == Store.REDIS) {
             throw new InvalidConfigurationPropertyValueException(
@@ -63,7 +63,7 @@ public final class CoordinationAutoConfiguration {
                                     + " in a test without a database set coordination.store=local."
                             : "There is no RedisConnectionFactory. Add spring-boot-starter-data-redis, and set spring.data.redis.host.");
         }
-        if (!environment.containsProperty("coordination.store")) {
+        if (properties.store() == null) {
             log.warn("Coordination is limited to this JVM: other instances of the application do not see its locks."
                     + " If there are several, set coordination.store=jdbc or redis, or list them in coordination.peers.members."
                     + " If there is only one, set coordination.store=local to say so and silence this line.");
@@ -114,7 +114,7 @@ public final class CoordinationAutoConfiguration {
                 .executor(CommonConfiguration.callbacks(environment))
                 .decorator(task -> decorator.obtain().decorate(task))
                 .defaultOptions(properties.locks().options())
-                .namedOptions(configured.namedOptions())
+                .namedOptions(configured.namedOptions(), configured.variables()::entryFor)
                 .maximumWaiting(properties.locks().maximumWaiting())
                 .maximumResources(properties.locks().maximumResources());
         LeaseStore store = theOnly(stores);
@@ -135,16 +135,19 @@ public final class CoordinationAutoConfiguration {
     }
 
     @Bean
-    @ConditionalOnProperty("coordination.side-by-side")
+    @ConditionalOnSetting(name = "coordination.side-by-side")
     static SideBySide coordinationSideBySide(ObjectProvider<DistributedLockManager> locks) {
         return new SideBySide(SingletonSupplier.of(locks::getObject)::obtain);
     }
 
     @Bean
-    static ConfiguredLocks coordinationConfiguredLocks(CoordinationProperties properties) {
+    static ConfiguredLocks coordinationConfiguredLocks(CoordinationProperties properties, Environment environment) {
         Map<String, LockSettings> names = new HashMap<>();
         properties.locks().names().forEach((name, lock) -> names.put(name, settings(lock)));
-        return new ConfiguredLocks(settings(properties.locks()), names);
+        return new ConfiguredLocks(
+                settings(properties.locks()),
+                names,
+                EnvironmentVariables.of(environment).names(NamedSection.LOCKS));
     }
 
     private static LockSettings settings(Locks all) {

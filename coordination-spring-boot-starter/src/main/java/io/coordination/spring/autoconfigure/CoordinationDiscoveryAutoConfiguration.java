@@ -17,7 +17,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -32,7 +31,7 @@ import org.springframework.context.annotation.Bean;
         })
 @ConditionalOnBean(name = "coordinationPolledLeaseStore")
 @ConditionalOnMissingBean(Channel.class)
-@ConditionalOnProperty(name = "coordination.peers.enabled", matchIfMissing = true)
+@ConditionalOnSetting(name = "coordination.peers.enabled", matchIfMissing = true)
 public final class CoordinationDiscoveryAutoConfiguration {
 
     /** The start and a pause of the application wait no longer for the store. */

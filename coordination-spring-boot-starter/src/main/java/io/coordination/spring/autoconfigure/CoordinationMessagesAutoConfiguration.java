@@ -71,7 +71,10 @@ public final class CoordinationMessagesAutoConfiguration {
                 .ifPresent(builder::workers);
         Map<String, Publishing> publishing = properties.messages().publishing();
         if (!publishing.isEmpty()) {
-            builder.publishing(publishing, transactions.getIfAvailable(() -> Transactions.NONE));
+            builder.publishing(
+                    publishing,
+                    new TopicSettings(properties.messages(), environment)::entryForPublishing,
+                    transactions.getIfAvailable(() -> Transactions.NONE));
         }
         DurableTopics durable = durableTopics.getIfAvailable();
         if (durable != null) {
@@ -112,9 +115,13 @@ public final class CoordinationMessagesAutoConfiguration {
             ObjectProvider<CrossInstanceSynchronizer> synchronizers,
             ObjectProvider<Subscriber<?>> subscribers,
             CoordinationProperties properties,
+            Environment environment,
             ListableBeanFactory beans) {
         return new MessageSubscribers(
-                synchronizers, subscribers, properties.messages(), new OnceRequirements(properties.messages(), beans));
+                synchronizers,
+                subscribers,
+                new TopicSettings(properties.messages(), environment),
+                new OnceRequirements(properties.messages(), beans));
     }
 
     @Bean

@@ -23,12 +23,9 @@ import org.springframework.boot.autoconfigure.availability.ApplicationAvailabili
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.availability.ApplicationAvailability;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -84,7 +81,7 @@ public final class CoordinationPeersAutoConfiguration {
     }
 
     @Bean(destroyMethod = "close")
-    @ConditionalOnProperty(name = "coordination.store", havingValue = "peers", matchIfMissing = true)
+    @ConditionalOnSetting(name = "coordination.store", havingValue = "peers", matchIfMissing = true)
     @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class})
     PeerLeaseStore coordinationLeaseStore(
             CoordinationProperties properties, OwnProcess own, PeerGroup group, Channel channel) {
@@ -141,13 +138,12 @@ public final class CoordinationPeersAutoConfiguration {
 
         @Override
         public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            if (!context.getEnvironment().getProperty("coordination.peers.enabled", Boolean.class, true)) {
+            if (ConditionalOnSetting.OnSetting.isFalse("coordination.peers.enabled", context.getEnvironment())) {
                 return ConditionOutcome.noMatch("coordination.peers.enabled is false");
             }
-            boolean isListed = Binder.get(context.getEnvironment())
-                    .bind("coordination.peers.members", Bindable.mapOf(String.class, String.class))
-                    .map(members -> !members.isEmpty())
-                    .orElse(false);
+            boolean isListed = !EnvironmentVariables.of(context.getEnvironment())
+                    .entries(NamedSection.MEMBERS)
+                    .isEmpty();
             return new ConditionOutcome(
                     isListed, "coordination.peers.members lists " + (isListed ? "instances" : "no instances"));
         }

@@ -14,7 +14,6 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -28,7 +27,7 @@ import org.springframework.web.socket.messaging.AbstractSubProtocolEvent;
 /** The simple broker of the application on all instances, with {@code coordination.websocket.span-instances}. */
 @AutoConfiguration(after = CoordinationAutoConfiguration.class)
 @ConditionalOnClass({SimpleBrokerMessageHandler.class, AbstractSubProtocolEvent.class})
-@ConditionalOnProperty(CoordinationWebSocketAutoConfiguration.PROPERTY)
+@ConditionalOnSetting(name = CoordinationWebSocketAutoConfiguration.PROPERTY)
 @ConditionalOnBean(SimpUserRegistry.class)
 public final class CoordinationWebSocketAutoConfiguration {
     static final String PROPERTY = "coordination.websocket.span-instances";

@@ -27,7 +27,6 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
@@ -45,7 +44,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
         before = CoordinationAutoConfiguration.class,
         after = CoordinationPeersAutoConfiguration.class,
         afterName = {BootNames.DATA_SOURCE_3, BootNames.DATA_SOURCE_4})
-@ConditionalOnProperty(name = "coordination.store", havingValue = "jdbc")
+@ConditionalOnSetting(name = "coordination.store", havingValue = "jdbc")
 @ConditionalOnClass({DataSource.class, JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class})
 @ConditionalOnBean(DataSource.class)
 @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class})
@@ -147,7 +146,7 @@ public final class JdbcLocksAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(Channel.class)
-    @ConditionalOnProperty(name = "coordination.peers.enabled", matchIfMissing = true)
+    @ConditionalOnSetting(name = "coordination.peers.enabled", matchIfMissing = true)
     JdbcRegistry coordinationRegistry(
             DataSources databases,
             LockConnections connections,
@@ -165,7 +164,7 @@ public final class JdbcLocksAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(Channel.class)
-    @ConditionalOnProperty(name = "coordination.peers.enabled", matchIfMissing = true)
+    @ConditionalOnSetting(name = "coordination.peers.enabled", matchIfMissing = true)
     NodeIdClaim coordinationNodeIdClaim(@Qualifier("coordinationRegistry") JdbcRegistry registry) {
         return new NodeIdClaim(registry, registry);
     }
@@ -173,7 +172,7 @@ public final class JdbcLocksAutoConfiguration {
     @Bean
     @DependsOn("coordinationJdbcLeaseStore")
     @ConditionalOnMissingBean(Channel.class)
-    @ConditionalOnProperty(name = "coordination.peers.enabled", matchIfMissing = true)
+    @ConditionalOnSetting(name = "coordination.peers.enabled", matchIfMissing = true)
     Mailbox coordinationMailbox(DataSources databases, LockConnections connections, JdbcWakeUps wakeUps) {
         MailboxTable table = new MailboxTable(databases.jdbc.mailboxTable());
         PostgresWakeUps postgres = wakeUps.postgres();

@@ -4,7 +4,6 @@ import io.coordination.causal.Outbox;
 import io.coordination.causal.Publishing;
 import io.coordination.jdbc.JdbcOutbox;
 import io.coordination.jdbc.OutboxTable;
-import io.coordination.spring.autoconfigure.MessageProperties.Topic;
 import io.coordination.spring.autoconfigure.TableInitializer.Table;
 import java.util.Map;
 import javax.sql.DataSource;
@@ -17,9 +16,9 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
@@ -27,6 +26,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -81,16 +81,14 @@ public final class JdbcOutboxAutoConfiguration {
 
         @Override
         public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            boolean isDurable = false;
-            try {
-                isDurable = Binder.get(context.getEnvironment())
-                        .bind("coordination.messages.topics", Bindable.mapOf(String.class, Topic.class))
-                        .map(topics ->
-                                topics.values().stream().anyMatch(topic -> topic.publish() == Publishing.DURABLE))
-                        .orElse(false);
-            } catch (BindException wrong) {
-                // StrictBinding reports this, together with all other problems
-            }
+            Environment environment = context.getEnvironment();
+            EnvironmentVariables variables = EnvironmentVariables.of(environment);
+            Binder binder = new Binder(variables.sources(), new PropertySourcesPlaceholdersResolver(environment));
+            // Reads only this property: StrictBinding reads more forms of the others, and reports wrong ones
+            boolean isDurable = variables.entries(NamedSection.TOPICS).stream()
+                    .anyMatch(topic -> binder.bind(topic.append("publish"), Bindable.of(String.class))
+                            .map(publish -> publish.strip().equalsIgnoreCase(Publishing.DURABLE.name()))
+                            .orElseGet(() -> false));
             return new ConditionOutcome(
                     isDurable,
                     "coordination.messages.topics has " + (isDurable ? "a" : "no") + " topic with publish: durable");

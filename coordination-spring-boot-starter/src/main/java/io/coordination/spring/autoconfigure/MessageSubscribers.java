@@ -32,7 +32,7 @@ final class MessageSubscribers implements SubscriberRegistry {
 
     private final ObjectProvider<CrossInstanceSynchronizer> synchronizers;
     private final ObjectProvider<Subscriber<?>> beans;
-    private final MessageProperties properties;
+    private final TopicSettings topics;
     private final OnceRequirements once;
     private final List<Subscriber<?>> subscribers = new ArrayList<>();
     private volatile @Nullable CrossInstanceSynchronizer started;
@@ -41,12 +41,12 @@ final class MessageSubscribers implements SubscriberRegistry {
     MessageSubscribers(
             ObjectProvider<CrossInstanceSynchronizer> synchronizers,
             ObjectProvider<Subscriber<?>> beans,
-            MessageProperties properties,
+            TopicSettings topics,
             OnceRequirements once) {
         this.once = once;
         this.synchronizers = synchronizers;
         this.beans = beans;
-        this.properties = properties;
+        this.topics = topics;
     }
 
     @Override
@@ -84,10 +84,11 @@ final class MessageSubscribers implements SubscriberRegistry {
     /** @param isApart whether there are other instances, and no links to them */
     void start(boolean isApart, @Nullable PayloadCodec codec) {
         beans.orderedStream().forEach(this::addBean);
+        topics.check(subscribers.stream().map(Subscriber::topic).collect(Collectors.toSet()));
         // Without subscribers the application may have several synchronizers
         CrossInstanceSynchronizer synchronizer = hasAny() ? synchronizers.getObject() : synchronizers.getIfUnique();
         if (synchronizer != null) {
-            subscribers.forEach(subscriber -> synchronizer.subscribe(properties.configured(subscriber)));
+            subscribers.forEach(subscriber -> synchronizer.subscribe(topics.configured(subscriber)));
             synchronizer.start();
             started = synchronizer;
         }
@@ -104,7 +105,6 @@ final class MessageSubscribers implements SubscriberRegistry {
                             + " coordination.peers.members, or ignore this if there is one instance only.");
         }
         warnOfSeveralTypes(codec);
-        logUnusedTopics();
     }
 
     private void addBean(Subscriber<?> subscriber) {
@@ -143,15 +143,5 @@ final class MessageSubscribers implements SubscriberRegistry {
                 "Listeners of the topic \"{}\" declare the types {}, which their properties do not tell apart. A listener may be given messages of another type, read as its own. Use a topic for each type, or a common interface with @JsonTypeInfo.",
                 topic,
                 types.stream().map(Class::getName).sorted().toList()));
-    }
-
-    private void logUnusedTopics() {
-        Set<String> used = subscribers.stream().map(Subscriber::topic).collect(Collectors.toSet());
-        properties.topics().keySet().stream()
-                .filter(topic -> !used.contains(topic))
-                .forEach(topic -> log.debug(
-                        "coordination.messages.topics has settings for the topic \"{}\", which nobody subscribes to at"
-                                + " start-up",
-                        topic));
     }
 }

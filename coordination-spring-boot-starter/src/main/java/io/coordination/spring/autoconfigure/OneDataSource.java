@@ -2,7 +2,6 @@ package io.coordination.spring.autoconfigure;
 
 import javax.sql.DataSource;
 import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 
 /** Whether there is one data source, or a property names one. */
@@ -15,6 +14,6 @@ final class OneDataSource extends AnyNestedCondition {
     @ConditionalOnSingleCandidate(DataSource.class)
     static final class Only {}
 
-    @ConditionalOnProperty("coordination.jdbc.data-source")
+    @ConditionalOnSetting(name = "coordination.jdbc.data-source")
     static final class Named {}
 }

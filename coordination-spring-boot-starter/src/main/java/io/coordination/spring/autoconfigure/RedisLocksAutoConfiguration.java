@@ -21,7 +21,6 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
@@ -39,7 +38,7 @@ import org.springframework.util.ClassUtils;
         before = CoordinationAutoConfiguration.class,
         after = CoordinationPeersAutoConfiguration.class,
         afterName = {BootNames.REDIS_3, BootNames.REDIS_4})
-@ConditionalOnProperty(name = "coordination.store", havingValue = "redis")
+@ConditionalOnSetting(name = "coordination.store", havingValue = "redis")
 @ConditionalOnClass(RedisConnectionFactory.class)
 @ConditionalOnBean(RedisConnectionFactory.class)
 @Import({CommonConfiguration.class, RedisConnections.class})
@@ -121,7 +120,7 @@ public final class RedisLocksAutoConfiguration {
 
         @Bean
         @ConditionalOnMissingBean(Channel.class)
-        @ConditionalOnProperty(name = "coordination.peers.enabled", matchIfMissing = true)
+        @ConditionalOnSetting(name = "coordination.peers.enabled", matchIfMissing = true)
         RedisRegistry coordinationRegistry(
                 RedisConnections redis, CoordinationProperties properties, Environment environment) {
             ClusterName.warnIfMissing(properties, environment);
@@ -130,14 +129,14 @@ public final class RedisLocksAutoConfiguration {
 
         @Bean
         @ConditionalOnMissingBean(Channel.class)
-        @ConditionalOnProperty(name = "coordination.peers.enabled", matchIfMissing = true)
+        @ConditionalOnSetting(name = "coordination.peers.enabled", matchIfMissing = true)
         NodeIdClaim coordinationNodeIdClaim(@Qualifier("coordinationRegistry") RedisRegistry registry) {
             return new NodeIdClaim(registry, registry);
         }
 
         @Bean
         @ConditionalOnMissingBean(Channel.class)
-        @ConditionalOnProperty(name = "coordination.peers.enabled", matchIfMissing = true)
+        @ConditionalOnSetting(name = "coordination.peers.enabled", matchIfMissing = true)
         RedisMailbox coordinationMailbox(RedisConnections redis) {
             return new RedisMailbox(redis.dedicated(), redis.prefix);
         }

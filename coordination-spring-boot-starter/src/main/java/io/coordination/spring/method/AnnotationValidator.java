@@ -59,6 +59,7 @@ final class AnnotationValidator implements SmartInitializingSingleton {
         }
         DestructionOrder.register(beans, annotatedBeans);
         problems.addAll(operations.problems());
+        problems.addAll(configured.variables().ambiguities(names));
         checkExecutors();
         if (!problems.isEmpty()) {
             throw new InvalidAnnotationException(problems);
@@ -69,7 +70,8 @@ final class AnnotationValidator implements SmartInitializingSingleton {
         }
         listeners.register();
         configured.names().keySet().stream()
-                .filter(name -> !names.contains(name))
+                .filter(name ->
+                        names.stream().map(configured.variables()::entryFor).noneMatch(name::equals))
                 .forEach(name -> log.info(
                         "coordination.locks.names has settings for the lock \"{}\", which no annotated method uses",
                         name));
