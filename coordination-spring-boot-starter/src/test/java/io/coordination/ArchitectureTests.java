@@ -202,6 +202,8 @@ class ArchitectureTests {
             io.coordination.spring.page.Timeline
             io.coordination.spring.page.UnavailablePage
             io.coordination.spring.permits.PermitLimits
+            io.coordination.spring.settings.Quantities
+            io.coordination.spring.settings.VariableNames
             io.coordination.spring.surroundings.LayeredSurroundings
             io.coordination.spring.surroundings.LogKeys
             io.coordination.spring.surroundings.PropagatedContext
