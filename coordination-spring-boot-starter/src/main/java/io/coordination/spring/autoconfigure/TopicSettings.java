@@ -21,7 +21,7 @@ import org.springframework.core.env.Environment;
  */
 final class TopicSettings {
 
-    private static final Logger log = LoggerFactory.getLogger(MessageSubscribers.class);
+    private static final Logger log = LoggerFactory.getLogger(TopicSettings.class);
 
     private static final String SPELL_IT =
             " A durable topic needs its exact name: give it an entry under coordination.messages.topics in a configuration file, or in"
