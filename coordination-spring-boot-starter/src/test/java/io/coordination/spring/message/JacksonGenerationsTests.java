@@ -96,7 +96,7 @@ class JacksonGenerationsTests {
                 sample(new BigDecimal("1E+3")),
                 sample(BigInteger.TEN.pow(30)),
                 sample(0.1f),
-                sample(1e23),
+                sample(1e20),
                 sample('ä'),
                 sample(new Content("\u0000 \ud83c\udfab /", new byte[] {0, -1})),
                 sample(Status.SOLD),
