@@ -1,0 +1,47 @@
+package io.coordination.stack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.http.WebSocket;
+import java.util.concurrent.CompletionStage;
+
+/** Speaks STOMP over a WebSocket, and subscribes to the news of the shop. */
+final class Browser implements WebSocket.Listener, AutoCloseable {
+
+    private final WebSocket socket;
+    private volatile String received = "";
+
+    Browser(Instance instance) {
+        socket = Instance.CLIENT
+                .newWebSocketBuilder()
+                .buildAsync(instance.address("ws", "/browsers"), this)
+                .join();
+        send("CONNECT\naccept-version:1.2\n\n");
+        Instance.eventually(() -> assertThat(received).startsWith("CONNECTED"));
+        send("SUBSCRIBE\nid:1\ndestination:/topic/news\n\n");
+    }
+
+    void say(String text) {
+        send("SEND\ndestination:/app/say\ncontent-type:application/json\n\n{\"text\":\"" + text + "\"}");
+    }
+
+    /** All frames so far. */
+    String received() {
+        return received;
+    }
+
+    private void send(String frame) {
+        socket.sendText(frame + "\0", true).join();
+    }
+
+    @Override
+    public synchronized CompletionStage<?> onText(WebSocket from, CharSequence text, boolean last) {
+        received += text;
+        return WebSocket.Listener.super.onText(from, text, last);
+    }
+
+    @Override
+    public void close() {
+        socket.abort();
+    }
+}

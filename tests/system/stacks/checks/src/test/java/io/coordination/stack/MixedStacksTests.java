@@ -1,0 +1,218 @@
+package io.coordination.stack;
+
+import static io.coordination.stack.Instance.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+
+/** One application runs on all supported stacks at once, with one database, as in a rolling update. */
+class MixedStacksTests {
+
+    private static final List<Instance> SHOPS = new ArrayList<>();
+    private static EmbeddedPostgres database;
+
+    @BeforeAll
+    static void start() throws Exception {
+        database = EmbeddedPostgres.builder().setPort(Instance.PORTS.next()).start();
+        start(Stack.OLDEST, "LeaseLockRegistry");
+        start(Stack.JACKSON2, "CoordinationLockRegistry");
+        start(Stack.NEWEST, "CoordinationLockRegistry");
+        for (Instance shop : SHOPS) {
+            shop.awaitStart();
+        }
+        for (Instance shop : SHOPS) {
+            eventually(() -> assertThat(
+                            shop.actuator("coordinationpage").path("instances").findValuesAsString("answers"))
+                    .as("the instances that answer %s", shop)
+                    .containsExactly("true", "true", "true"));
+        }
+    }
+
+    private static void start(Stack stack, String registry) throws IOException {
+        SHOPS.add(new Instance(
+                stack.toString(),
+                stack.runtime(),
+                "shop.ShopApplication",
+                List.of(
+                        "coordination.node-id=" + stack,
+                        "spring.datasource.url=" + database.getJdbcUrl("postgres", "postgres"),
+                        "shop.registry=" + registry)));
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        SHOPS.forEach(Instance::close);
+        database.close();
+    }
+
+    static Stream<Arguments> each() {
+        return SHOPS.stream().map(shop -> Arguments.argumentSet(shop.toString(), shop));
+    }
+
+    /** Both directions between any two stacks. */
+    static Stream<Arguments> pairs() {
+        return SHOPS.stream()
+                .flatMap(first -> SHOPS.stream()
+                        .filter(second -> second != first)
+                        .map(second -> Arguments.argumentSet(first + " and " + second, first, second)));
+    }
+
+    @Test
+    void eachStackHasItsOwnLibraries() {
+        assertThat(Stack.OLDEST.runtime().toString())
+                .contains("spring-boot-3.5.", "spring-integration-core-6.", "shedlock-core-6.", "jackson-databind-2.")
+                .doesNotContain("jackson-databind-3.");
+        assertThat(Stack.JACKSON2.runtime().toString())
+                .contains("spring-boot-4.0.", "jackson-databind-2.")
+                .doesNotContain("jackson-databind-3.");
+        assertThat(Stack.NEWEST.runtime().toString())
+                .contains("spring-boot-4.2.", "spring-integration-core-7.", "shedlock-core-7.", "jackson-databind-3.")
+                .doesNotContain("jackson-databind-2.");
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("pairs")
+    void aLockExcludesMethodsAndSpringIntegrationUntilItIsReleased(Instance holder, Instance other) throws Exception {
+        String seat = holder + "-" + other;
+        holder.post("/hold?name=seat&key=" + seat);
+
+        assertThat(other.post("/sell?seat=" + seat)).isEqualTo("busy");
+        assertThat(other.post("/registry?seat=" + seat)).isEqualTo("busy");
+
+        holder.releaseLock(Map.of("name", "seat", "key", seat));
+
+        eventually(() -> assertThat(other.post("/sell?seat=" + seat)).isEqualTo("done"));
+        eventually(() -> assertThat(other.post("/registry?seat=" + seat)).isEqualTo("done"));
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("pairs")
+    void aLockWithoutAKeyExcludesShedLockUntilItIsReleased(Instance holder, Instance other) throws Exception {
+        String name = holder + "-" + other;
+        holder.post("/hold?name=" + name);
+
+        assertThat(other.post("/shedlock?name=" + name)).isEqualTo("busy");
+
+        holder.releaseLock(Map.of("name", name));
+
+        eventually(() -> assertThat(other.post("/shedlock?name=" + name)).isEqualTo("done"));
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("each")
+    void jobsRun(Instance shop) {
+        eventually(() -> assertThat(shop.events()).contains("job", "job of ShedLock"));
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("each")
+    void aFailedOperationIsRolledBack(Instance shop) throws Exception {
+        assertThat(shop.post("/charge?id=declined-" + shop)).contains("The card is declined.");
+
+        eventually(() -> assertThat(shop.events()).contains("refunded declined-" + shop));
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("pairs")
+    void aRepeatedOperationGetsTheResultThatAnotherStackHasStored(Instance first, Instance second) throws Exception {
+        String id = first + "-" + second;
+
+        assertThat(first.post("/charge?id=" + id)).isEqualTo(id);
+        assertThat(second.post("/charge?id=" + id)).isEqualTo(id);
+
+        assertThat(first.events()).contains("charged " + id);
+        assertThat(second.events()).doesNotContain("charged " + id);
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("each")
+    void payloadsAreWrittenByTheMapperOfTheApplication(Instance shop) throws Exception {
+        assertThat(shop.get("/payload")).contains("\"total_cents\":1500");
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("each")
+    void messagesArriveUnchangedOnAllStacks(Instance publisher) throws Exception {
+        assertThat(publisher.post("/publish?topic=transient&id=" + publisher)).isEqualTo("done");
+        assertThat(publisher.post("/publish?topic=durable&id=" + publisher)).isEqualTo("done");
+
+        for (Instance shop : SHOPS) {
+            eventually(() -> assertThat(shop.events())
+                    .as("on %s", shop)
+                    .contains("transient " + publisher, "durable " + publisher));
+        }
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("pairs")
+    void aBrowserHearsOneAtAnotherStack(Instance first, Instance second) {
+        try (Browser speaker = new Browser(first);
+                Browser listener = new Browser(second)) {
+            // The simple broker does not confirm a subscription
+            eventually(() -> {
+                speaker.say("hello from " + first);
+                assertThat(listener.received()).contains("hello from " + first);
+            });
+        }
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("each")
+    void healthAndMetersAreReported(Instance shop) throws Exception {
+        shop.post("/sell?seat=measured");
+
+        eventually(() -> assertThat(
+                        shop.actuator("health/coordination").path("status").asString())
+                .isEqualTo("UP"));
+        assertThat(shop.actuator("metrics/coordination.lock.acquire").toString())
+                .contains("seat");
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("each")
+    void endpointsAnswerWithAndWithoutTheirOptionalParameters(Instance shop) throws Exception {
+        String name = "shown-" + shop;
+        shop.post("/hold?name=" + name);
+
+        assertThat(shop.actuator("coordination").toString()).contains(name);
+        assertThat(shop.actuator("coordination?limit=1&name=" + name).findValuesAsString("since"))
+                .isNotEmpty()
+                .allSatisfy(Instant::parse);
+        assertThat(shop.actuator("coordinationpage?search=" + name)
+                        .path("locks")
+                        .findValuesAsString("lock"))
+                .containsOnly(name);
+        for (String path : List.of(
+                "deadletters", "deadletters?subscriber=any&limit=1", "stuckoperations", "stuckoperations?limit=1")) {
+            assertThat(shop.actuator(path).isObject()).as(path).isTrue();
+        }
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("each")
+    void thePageShowsTheJobsOfAllStacks(Instance shop) throws Exception {
+        assertThat(shop.get("/actuator/coordinationpage", "text/html").body()).containsIgnoringCase("<!doctype html>");
+        for (Instance other : SHOPS) {
+            String job = "invoices-" + other;
+            eventually(() -> assertThat(
+                            shop.actuator("coordinationpage?job=" + job).at("/scheduledJobs/jobs"))
+                    .filteredOn(row -> row.path("name").asString().equals(job))
+                    .flatMap((JsonNode row) -> row.findValuesAsString("duration"))
+                    .isNotEmpty()
+                    .allMatch(duration -> duration.startsWith("PT")));
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.coordination.stack;
+
+import static io.coordination.stack.Instance.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Each test starts one process, with H2. */
+class SingleStackTests {
+
+    @ParameterizedTest
+    @EnumSource(names = {"OLDEST", "JACKSON2", "NEWEST"})
+    void theTestKitWorks(Stack stack) throws Exception {
+        try (Instance tests = new Instance("kit-" + stack, stack.test(), "shop.ShopWithTestKit", List.of())) {
+            assertThat(tests.awaitEnd()).contains("2 tests passed");
+        }
+    }
+
+    @Test
+    void anUnsupportedSpringBootIsRefusedInOneSentence() throws Exception {
+        try (Instance old = small("unsupported", Stack.UNSUPPORTED.runtime().stream())) {
+            assertThat(old.awaitEnd())
+                    .containsOnlyOnce("needs Spring Boot 3.5 to 4.2, but this application runs on 3.4.")
+                    .doesNotContain("\tat ");
+        }
+    }
+
+    @Test
+    void springBoot3UsesItsOwnMapperBesideJackson3() throws Exception {
+        Stream<Path> jackson3 =
+                Stack.NEWEST.runtime().stream().filter(jar -> isNamed(jar, "jackson-(core|databind)-3"));
+
+        try (Instance both = small("both", Stream.concat(Stack.OLDEST.runtime().stream(), jackson3))) {
+            both.awaitStart();
+
+            assertThat(both.get("/payload")).isEqualTo("{\"row_number\":7}");
+            assertThat(both.actuator("coordinationpage").path("instances")).hasSize(1);
+        }
+    }
+
+    @Test
+    void jackson2NeedsNeitherABeanNorItsModules() throws Exception {
+        // Spring Boot's own support for WebSocket needs the bean
+        String missing = "spring-boot-(jackson2|websocket)|jackson-(datatype|module)";
+        try (Instance bare = small("databind", without(Stack.JACKSON2, missing))) {
+            bare.awaitStart();
+
+            assertThat(bare.get("/payload")).isEqualTo("{\"rowNumber\":7}");
+            for (String endpoint : List.of("coordination", "coordinationpage")) {
+                eventually(() -> assertThat(bare.actuator(endpoint).findValuesAsString("lastSuccess"))
+                        .singleElement()
+                        .satisfies(time -> assertThat(time).endsWith("Z")));
+            }
+        }
+    }
+
+    @Test
+    void withoutJacksonThePageSaysWhatItNeeds() throws Exception {
+        try (Instance none = small("none", without(Stack.NEWEST, ".*jackson"))) {
+            none.awaitStart();
+
+            HttpResponse<String> page = none.get("/actuator/coordinationpage", "text/html,*/*;q=0.8");
+
+            assertThat(page.statusCode()).isEqualTo(501);
+            assertThat(page.body()).contains("cannot show the page without Jackson. Add spring-boot-starter-jackson");
+            assertThat(none.log()).contains(page.body());
+        }
+    }
+
+    private static Instance small(String name, Stream<Path> classPath) throws IOException {
+        Stream<Path> h2 = Stack.NEWEST.test().stream().filter(jar -> isNamed(jar, "h2-"));
+        return new Instance(name, Stream.concat(classPath, h2).toList(), "small.SmallApplication", List.of());
+    }
+
+    private static Stream<Path> without(Stack stack, String jars) {
+        return stack.runtime().stream().filter(jar -> !isNamed(jar, jars));
+    }
+
+    private static boolean isNamed(Path jar, String start) {
+        return jar.getFileName().toString().matches("(" + start + ").*");
+    }
+}

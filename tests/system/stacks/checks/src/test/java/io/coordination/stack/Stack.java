@@ -1,0 +1,78 @@
+package io.coordination.stack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
+
+/** A version of Spring Boot with its libraries, as the module {@code boot-<name>} has resolved them. */
+enum Stack {
+    UNSUPPORTED,
+    OLDEST,
+    JACKSON2,
+    NEWEST;
+
+    private static final Map<Path, Path> JARS = new ConcurrentHashMap<>();
+
+    /** Also the node id of its shop. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The class path of the application. */
+    List<Path> runtime() {
+        return Stream.concat(Stream.of(OLDEST.target("classes")), libraries("runtime"))
+                .toList();
+    }
+
+    /** The class path of the application's tests. */
+    List<Path> test() {
+        return Stream.concat(Stream.of(OLDEST.target("test-classes"), OLDEST.target("classes")), libraries("test"))
+                .toList();
+    }
+
+    private Path target(String file) {
+        return Path.of("..", "boot-" + this, "target", file);
+    }
+
+    private Stream<Path> libraries(String scope) {
+        try {
+            return Stream.of(Files.readString(target(scope + ".classpath"))
+                            .strip()
+                            .split(File.pathSeparator))
+                    .map(Path::of)
+                    .map(library -> Files.isDirectory(library) ? JARS.computeIfAbsent(library, Stack::pack) : library);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** {@code mvn test} builds no jars of our modules, and gives their {@code target/classes} instead. */
+    private static Path pack(Path classes) {
+        Path jar = Path.of("target", classes.getParent().getParent().getFileName() + ".jar");
+        int status = ToolProvider.findFirst("jar")
+                .orElseThrow()
+                .run(
+                        System.out,
+                        System.err,
+                        "--create",
+                        "--no-compress",
+                        "--file",
+                        jar.toString(),
+                        "-C",
+                        classes.toString(),
+                        ".");
+        assertThat(status).as("the status of jar for %s", classes).isZero();
+        return jar;
+    }
+}
