@@ -47,6 +47,7 @@
                 <module>system/neighbours</module>
                 <module>system/linkage</module>
                 <module>system/migrations</module>
+                <module>system/stacks</module>
             </modules>
         </profile>
     </profiles>
