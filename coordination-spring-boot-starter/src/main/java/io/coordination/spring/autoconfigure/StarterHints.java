@@ -21,6 +21,8 @@ final class StarterHints implements RuntimeHintsRegistrar {
             "com.zaxxer.hikari.HikariDataSource",
             "io.lettuce.core.RedisClient",
             "jakarta.persistence.FindOption",
+            "kotlin.reflect.full.KCallables",
+            "kotlinx.coroutines.reactor.MonoKt",
             "net.javacrumbs.shedlock.core.LockProvider",
             "org.hibernate.Session",
             "org.postgresql.PGConnection",
