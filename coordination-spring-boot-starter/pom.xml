@@ -102,6 +102,12 @@
             <optional>true</optional>
         </dependency>
         <dependency>
+            <!-- No R2DBC driver here: with one, Spring Boot would create no DataSource in the tests -->
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-r2dbc</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-transaction</artifactId>
             <optional>true</optional>

@@ -48,6 +48,7 @@
                 <module>system/linkage</module>
                 <module>system/migrations</module>
                 <module>system/stacks</module>
+                <module>system/r2dbc</module>
             </modules>
         </profile>
     </profiles>

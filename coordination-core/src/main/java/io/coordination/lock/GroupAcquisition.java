@@ -36,9 +36,8 @@ final class GroupAcquisition {
         this.time = time;
         this.onLoss = onLoss;
         this.began = time.nanos();
-        this.waitNanos =
-                locks.options().stream().mapToLong(LockOptions::waitNanos).min().orElseThrow();
-        this.interrupts = locks.options().stream().anyMatch(options -> options.onLost() == OnLost.INTERRUPT);
+        this.waitNanos = locks.waitAtMost().toNanos();
+        this.interrupts = locks.interruptsWhenLost();
         this.nanosLeft = waitNanos;
     }
 

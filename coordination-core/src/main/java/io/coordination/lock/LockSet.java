@@ -1,5 +1,6 @@
 package io.coordination.lock;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -80,6 +81,12 @@ public final class LockSet {
     /** {@return whether any of the locks has {@link OnLost#INTERRUPT}} */
     public boolean interruptsWhenLost() {
         return options.stream().anyMatch(each -> each.onLost() == OnLost.INTERRUPT);
+    }
+
+    /** {@return how long a call waits for all resources together: the shortest wait among their options} */
+    public Duration waitAtMost() {
+        return Duration.ofNanos(
+                options.stream().mapToLong(LockOptions::waitNanos).min().orElseThrow());
     }
 
     /** {@return a copy in which the options of each resource are changed} */

@@ -42,7 +42,7 @@ record ConnectionRecipe(
             @Nullable String user,
             @Nullable String password) {
         Properties properties = new Properties();
-        properties.putAll(Dialect.ofUrl(url).loginTimeouts());
+        properties.putAll(NetworkTimeout.ofLogin(url));
         given.forEach((name, value) -> properties.setProperty(name.toString(), value.toString()));
         return () -> {
             Driver driver = driverClass == null

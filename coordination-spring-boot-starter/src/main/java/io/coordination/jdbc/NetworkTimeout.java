@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,11 @@ public final class NetworkTimeout {
         } finally {
             restore(connection, usual);
         }
+    }
+
+    /** {@return the properties that make the driver of a URL give up a login which gets no answer} */
+    public static Map<String, String> ofLogin(String url) {
+        return Dialect.ofUrl(url).loginTimeouts();
     }
 
     /** Returns the timeout before. */

@@ -5,6 +5,8 @@ final class BootNames {
 
     static final String DATA_SOURCE_3 = "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration";
     static final String DATA_SOURCE_4 = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration";
+    static final String R2DBC_3 = "org.springframework.boot.autoconfigure.r2dbc.R2dbcAutoConfiguration";
+    static final String R2DBC_4 = "org.springframework.boot.r2dbc.autoconfigure.R2dbcAutoConfiguration";
     static final String TRANSACTION_3 =
             "org.springframework.boot.autoconfigure.transaction.TransactionAutoConfiguration";
     static final String TRANSACTION_4 =

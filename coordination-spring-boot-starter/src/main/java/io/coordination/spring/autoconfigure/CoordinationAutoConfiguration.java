@@ -60,7 +60,8 @@ public final class CoordinationAutoConfiguration {
                     wanted,
                     wanted == Store.JDBC
                             ? "There is no DataSource. Add spring-boot-starter-jdbc and the driver, and set spring.datasource.url;"
-                                    + " in a test without a database set coordination.store=local."
+                                    + " in a test without a database set coordination.store=local. With R2DBC, add"
+                                    + " spring-boot-starter-jdbc and the JDBC driver, and set spring.r2dbc.url."
                             : "There is no RedisConnectionFactory. Add spring-boot-starter-data-redis, and set spring.data.redis.host.");
         }
         if (properties.store() == null) {

@@ -146,7 +146,7 @@ public final class CoordinationMessagesAutoConfiguration {
                 publishing,
                 "Durable messages are written into the database of the application, and there is no DataSource, or several of which none is"
                         + " primary. Add spring-boot-starter-jdbc and set spring.datasource.url, name one in coordination.jdbc.data-source, or set"
-                        + " \"publish\" to after-commit.");
+                        + " \"publish\" to after-commit." + MissingDataSourceAnalyzer.WITH_R2DBC);
     }
 
     private static void requireOwnSynchronizer(Map<String, Publishing> publishing, ApplicationContext context) {

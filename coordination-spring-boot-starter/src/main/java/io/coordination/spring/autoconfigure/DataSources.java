@@ -11,19 +11,23 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
-import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.core.env.Environment;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Chooses the databases for the tables of coordination. {@code coordination.jdbc.data-source} may name one for locks. Then the application still has its data, and its
@@ -34,6 +38,8 @@ final class DataSources {
     /** How long the database may take to answer. */
     static final Duration PATIENCE = Duration.ofSeconds(5);
 
+    static final String LOCK_TABLE_BEAN = "coordinationLockTableInitializer";
+
     private static final String PROPERTY = "coordination.jdbc.data-source";
     private static final Logger log = LoggerFactory.getLogger(DataSources.class);
 
@@ -43,6 +49,9 @@ final class DataSources {
     final String application;
 
     private final ListableBeanFactory beans;
+    private final SingletonSupplier<DataSource> besideR2dbc;
+    private final SingletonSupplier<TableInitializer> lockTableInitializer =
+            SingletonSupplier.of(() -> initializer(Table.LOCK, named()));
     private volatile boolean keepsLocks;
 
     DataSources(CoordinationProperties properties, Environment environment, ListableBeanFactory beans) {
@@ -50,10 +59,15 @@ final class DataSources {
         this.application = Objects.requireNonNullElseGet(
                 jdbc.application(), () -> environment.getProperty("spring.application.name", ""));
         this.beans = beans;
+        this.besideR2dbc = SingletonSupplier.of(() -> R2dbcDatabase.dataSource(beans, environment));
     }
 
-    /** The one that the property names, or the only one. */
+    /** The one that the property names, or the only one. An application without any has R2DBC, and gets one that is no bean. */
     DataSource named() {
+        if (jdbc.dataSource() == null
+                && BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, DataSource.class).length == 0) {
+            return besideR2dbc.obtain();
+        }
         return NamedBean.of(DataSource.class, PROPERTY, jdbc.dataSource(), beans);
     }
 
@@ -73,6 +87,17 @@ final class DataSources {
                 requireLocks();
             }
         });
+    }
+
+    TableInitializer lockTableInitializer() {
+        return lockTableInitializer.obtain();
+    }
+
+    /** Creates the table of locks, unless a bean has done so. */
+    void createLocks() {
+        if (!beans.containsBean(LOCK_TABLE_BEAN)) {
+            run(lockTableInitializer(), jdbc.lockTable());
+        }
     }
 
     private void requireLocks() {
@@ -224,11 +249,9 @@ final class DataSources {
      */
     boolean mayBePostgres() {
         DataSource dataSource = named();
-        SimpleDriverDataSource settings = PoolAddress.of(dataSource);
-        DatabaseDriver driver =
-                settings == null ? DatabaseDriver.UNKNOWN : DatabaseDriver.fromJdbcUrl(settings.getUrl());
-        if (driver != DatabaseDriver.UNKNOWN) {
-            return driver == DatabaseDriver.POSTGRESQL;
+        Optional<Boolean> byAddress = PoolAddress.isPostgres(dataSource);
+        if (byAddress.isPresent()) {
+            return byAddress.get();
         }
         try (Connection connection = dataSource.getConnection()) {
             return "PostgreSQL".equals(connection.getMetaData().getDatabaseProductName());

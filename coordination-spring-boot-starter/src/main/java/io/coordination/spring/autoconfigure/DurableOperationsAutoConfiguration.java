@@ -68,7 +68,8 @@ public final class DurableOperationsAutoConfiguration {
                 required(
                         journal,
                         "The application must have a database for the journal of durable operations. Add spring-boot-starter-jdbc and set"
-                                + " spring.datasource.url. Of several DataSource beans, mark one as @Primary."),
+                                + " spring.datasource.url. Of several DataSource beans, mark one as @Primary."
+                                + MissingDataSourceAnalyzer.WITH_R2DBC),
                 required(
                         codec,
                         "The application must have Jackson for the arguments of durable operations. "

@@ -66,7 +66,7 @@ public final class DurableTopicsAutoConfiguration {
     DurableTopics coordinationDurableTopics(
             JdbcOutbox outbox,
             JdbcDurableStore tables,
-            @Qualifier("coordinationDurableTablesInitializer") ObjectProvider<TableInitializer> initializer,
+            @Qualifier("coordinationDurableTablesInitializer") ObjectProvider<TableInitializerBean> initializer,
             CoordinationProperties properties,
             PayloadCodec codec,
             OwnProcess own,
@@ -75,7 +75,7 @@ public final class DurableTopicsAutoConfiguration {
             ObjectProvider<DeadLetters> deadLetters,
             Environment environment) {
         MessageProperties messages = properties.messages();
-        TableInitializer creation = initializer.getIfAvailable();
+        TableInitializerBean creation = initializer.getIfAvailable();
         DurableContext context = new DurableContext(
                 own.id(),
                 codec,
@@ -108,8 +108,8 @@ public final class DurableTopicsAutoConfiguration {
         return topics.listeners();
     }
 
-    private static Optional<String> tableProblem(JdbcDurableStore tables, @Nullable TableInitializer creation) {
-        if (creation != null && creation.isWaiting()) {
+    private static Optional<String> tableProblem(JdbcDurableStore tables, @Nullable TableInitializerBean creation) {
+        if (creation != null && creation.initializer().isWaiting()) {
             throw new CannotGetJdbcConnectionException(
                     "The tables of durable topics are created as soon as the database answers.");
         }

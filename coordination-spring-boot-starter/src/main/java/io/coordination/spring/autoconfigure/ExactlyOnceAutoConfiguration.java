@@ -52,13 +52,15 @@ public final class ExactlyOnceAutoConfiguration {
             MessageSubscribers subscribers,
             InboxSweeper sweeper,
             ObjectProvider<Channel> channel,
-            ObjectProvider<TableInitializer> tables,
+            ObjectProvider<TableInitializerBean> tables,
             CoordinationProperties properties,
             ApplicationContext context) {
         return new CoordinationLifecycle(Phases.MESSAGES + 1, context).onFirstStart(() -> {
             List<Subscriber<?>> listeners = subscribers.withInbox();
             ExactlyOnceWarnings warnings = new ExactlyOnceWarnings(
-                    properties, members(channel), () -> tables.stream().allMatch(TableInitializer::isEmbeddedDatabase));
+                    properties,
+                    members(channel),
+                    () -> tables.stream().allMatch(table -> table.initializer().isEmbeddedDatabase()));
             listeners.forEach(warnings::warnOf);
             sweeper.start(listeners.size());
         });

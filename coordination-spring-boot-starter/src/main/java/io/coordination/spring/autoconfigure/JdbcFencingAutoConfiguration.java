@@ -56,8 +56,8 @@ public final class JdbcFencingAutoConfiguration {
     @Bean
     @Conditional(OneDataSource.class)
     @ConditionalOnMissingBean(name = "coordinationFenceTableInitializer")
-    TableInitializer coordinationFenceTableInitializer(DataSources databases) {
-        return databases.initializer(Table.FENCE, databases.named());
+    TableInitializerBean coordinationFenceTableInitializer(DataSources databases) {
+        return new TableInitializerBean(databases.initializer(Table.FENCE, databases.named()));
     }
 
     @Bean

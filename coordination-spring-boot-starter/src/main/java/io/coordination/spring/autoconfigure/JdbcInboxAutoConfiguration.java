@@ -37,8 +37,8 @@ public final class JdbcInboxAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(name = "coordinationInboxTableInitializer")
-    TableInitializer coordinationInboxTableInitializer(DataSources databases) {
-        return databases.initializer(Table.INBOX, databases.named());
+    TableInitializerBean coordinationInboxTableInitializer(DataSources databases) {
+        return new TableInitializerBean(databases.initializer(Table.INBOX, databases.named()));
     }
 
     @Bean

@@ -14,7 +14,6 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LeaseStore;
 import io.coordination.lock.PolledLeaseStore;
 import io.coordination.lock.ThreadedLeaseStore;
-import io.coordination.spring.autoconfigure.TableInitializer.Table;
 import java.sql.SQLException;
 import java.util.Optional;
 import javax.sql.DataSource;
@@ -24,13 +23,17 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
+import org.springframework.boot.sql.init.dependency.DatabaseInitializationDependencyConfigurer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
@@ -43,20 +46,40 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @AutoConfiguration(
         before = CoordinationAutoConfiguration.class,
         after = CoordinationPeersAutoConfiguration.class,
-        afterName = {BootNames.DATA_SOURCE_3, BootNames.DATA_SOURCE_4})
+        afterName = {BootNames.DATA_SOURCE_3, BootNames.DATA_SOURCE_4, BootNames.R2DBC_3, BootNames.R2DBC_4})
 @ConditionalOnSetting(name = "coordination.store", havingValue = "jdbc")
-@ConditionalOnClass({DataSource.class, JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class})
-@ConditionalOnBean(DataSource.class)
+@ConditionalOnClass({DataSource.class, JdbcTemplate.class, DependsOnDatabaseInitialization.class})
+@Conditional(JdbcLocksAutoConfiguration.OnDatabase.class)
 @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class})
-@Import({CommonConfiguration.class, DataSources.class})
+@Import({CommonConfiguration.class, DataSources.class, DatabaseInitializationDependencyConfigurer.class})
 public final class JdbcLocksAutoConfiguration {
 
     private static final Logger log = LoggerFactory.getLogger(JdbcLocksAutoConfiguration.class);
 
-    @Bean
-    @ConditionalOnMissingBean(name = "coordinationLockTableInitializer")
-    TableInitializer coordinationLockTableInitializer(DataSources databases) {
-        return databases.initializer(Table.LOCK, databases.named());
+    /** Whether the application has a database, through JDBC or R2DBC. */
+    static final class OnDatabase extends AnyNestedCondition {
+
+        OnDatabase() {
+            super(ConfigurationPhase.REGISTER_BEAN);
+        }
+
+        @ConditionalOnBean(DataSource.class)
+        static final class Jdbc {}
+
+        @ConditionalOnBean(type = "io.r2dbc.spi.ConnectionFactory")
+        @ConditionalOnClass(name = "org.springframework.boot.r2dbc.OptionsCapableConnectionFactory")
+        static final class R2dbc {}
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(DataSourceScriptDatabaseInitializer.class)
+    static class LockTableBean {
+
+        @Bean
+        @ConditionalOnMissingBean(name = DataSources.LOCK_TABLE_BEAN)
+        TableInitializerBean coordinationLockTableInitializer(DataSources databases) {
+            return new TableInitializerBean(databases.lockTableInitializer());
+        }
     }
 
     @Bean
@@ -67,6 +90,7 @@ public final class JdbcLocksAutoConfiguration {
     @Bean(destroyMethod = "close")
     @DependsOnDatabaseInitialization
     LockConnections coordinationLockConnections(DataSources databases) {
+        databases.createLocks();
         return LockConnections.of(databases);
     }
 
@@ -89,8 +113,7 @@ public final class JdbcLocksAutoConfiguration {
             DataSources databases,
             LockConnections connections,
             JdbcWakeUps wakeUps,
-            ObjectProvider<NodeIdClaim> claims,
-            @Qualifier("coordinationLockTableInitializer") ObjectProvider<TableInitializer> initializer) {
+            ObjectProvider<NodeIdClaim> claims) {
         LockTable table = databases.lockTable();
         JdbcLeaseStore store =
                 new JdbcLeaseStore(connections.statements(), table, DataSources.PATIENCE, wakeUps.shared());
@@ -102,7 +125,7 @@ public final class JdbcLocksAutoConfiguration {
             warnOfOutage(NestedExceptionUtils.getMostSpecificCause(away.get()));
             return store;
         }
-        boolean isLate = initializer.stream().anyMatch(TableInitializer::isLate);
+        boolean isLate = databases.lockTableInitializer().isLate();
         try {
             store.check();
             String warning = store.warning();

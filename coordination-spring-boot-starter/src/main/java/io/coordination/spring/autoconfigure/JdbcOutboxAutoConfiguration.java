@@ -43,28 +43,28 @@ public final class JdbcOutboxAutoConfiguration {
     private static final Logger log = LoggerFactory.getLogger(JdbcOutboxAutoConfiguration.class);
 
     @Bean
-    TableInitializer coordinationOutboxTableInitializer(DataSources databases) {
-        return databases.initializer(Table.OUTBOX, databases.ofApplication());
+    TableInitializerBean coordinationOutboxTableInitializer(DataSources databases) {
+        return new TableInitializerBean(databases.initializer(Table.OUTBOX, databases.ofApplication()));
     }
 
     @Bean
-    TableInitializer coordinationDurableTablesInitializer(DataSources databases) {
-        return databases.initializer(Table.DURABLE, databases.ofApplication());
+    TableInitializerBean coordinationDurableTablesInitializer(DataSources databases) {
+        return new TableInitializerBean(databases.initializer(Table.DURABLE, databases.ofApplication()));
     }
 
     @Bean
     @DependsOnDatabaseInitialization
     JdbcOutbox coordinationOutbox(
-            @Qualifier("coordinationOutboxTableInitializer") TableInitializer table,
+            @Qualifier("coordinationOutboxTableInitializer") TableInitializerBean table,
             DataSources databases,
             OwnProcess own) {
         String name = databases.jdbc.outboxTable();
-        JdbcOutbox outbox =
-                new JdbcOutbox(table.dataSource(), new OutboxTable(name, databases.application), own.cluster());
+        JdbcOutbox outbox = new JdbcOutbox(
+                table.initializer().dataSource(), new OutboxTable(name, databases.application), own.cluster());
         try {
             Map<?, ?> unused = outbox.owners();
         } catch (IllegalStateException missing) {
-            if (!table.isLate()) {
+            if (!table.initializer().isLate()) {
                 throw new InvalidConfigurationPropertyValueException(
                         "coordination.jdbc.outbox-table", name, String.valueOf(missing.getMessage()));
             }

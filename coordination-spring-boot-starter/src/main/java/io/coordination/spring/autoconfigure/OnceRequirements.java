@@ -17,7 +17,8 @@ record OnceRequirements(MessageProperties properties, ListableBeanFactory beans)
         }
         DurableTopics topics = beans.getBeanProvider(DurableTopics.class).getIfAvailable();
         if (topics == null) {
-            return "oncePerApplication needs a JdbcOutbox. Add spring-boot-starter-jdbc and a DataSource, and define no other kind of Outbox.";
+            return "oncePerApplication needs a JdbcOutbox. Add spring-boot-starter-jdbc and a DataSource, and define no other kind of Outbox."
+                    + MissingDataSourceAnalyzer.WITH_R2DBC;
         }
         String problem = topics.tableProblem();
         if (problem != null) {

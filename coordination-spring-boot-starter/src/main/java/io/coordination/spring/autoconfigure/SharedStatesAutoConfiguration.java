@@ -33,15 +33,15 @@ public final class SharedStatesAutoConfiguration {
     static class InDatabase {
 
         @Bean
-        TableInitializer coordinationStateTableInitializer(DataSources databases) {
-            return databases.initializer(Table.STATE, databases.ofStates());
+        TableInitializerBean coordinationStateTableInitializer(DataSources databases) {
+            return new TableInitializerBean(databases.initializer(Table.STATE, databases.ofStates()));
         }
 
         @Bean
         @DependsOnDatabaseInitialization
         JdbcStateStore coordinationStateStore(
-                @Qualifier("coordinationStateTableInitializer") TableInitializer table, DataSources databases) {
-            return databases.stateStore(table.dataSource());
+                @Qualifier("coordinationStateTableInitializer") TableInitializerBean table, DataSources databases) {
+            return databases.stateStore(table.initializer().dataSource());
         }
     }
 

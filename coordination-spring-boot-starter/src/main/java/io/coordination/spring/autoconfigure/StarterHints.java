@@ -9,6 +9,7 @@ import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.aot.hint.TypeReference;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -26,6 +27,7 @@ final class StarterHints implements RuntimeHintsRegistrar {
             "net.javacrumbs.shedlock.core.LockProvider",
             "org.hibernate.Session",
             "org.postgresql.PGConnection",
+            "org.springframework.boot.jdbc.DataSourceBuilder",
             "org.springframework.integration.support.locks.DistributedLock",
             "org.springframework.integration.support.locks.LockRegistry",
             "org.springframework.jdbc.core.JdbcTemplate",
@@ -61,6 +63,11 @@ final class StarterHints implements RuntimeHintsRegistrar {
                         classLoader,
                         "redis.clients.jedis.UnifiedJedis",
                         type -> type.withMethod("pipelined", List.of(), ExecutableMode.INVOKE));
+        if (ClassUtils.isPresent("io.r2dbc.spi.Connection", classLoader)) {
+            hints.proxies()
+                    .registerJdkProxy(
+                            TypeReference.of("io.r2dbc.spi.Connection"), TypeReference.of("io.r2dbc.spi.Wrapped"));
+        }
         LIBRARIES.forEach(name -> hints.reflection().registerTypeIfPresent(classLoader, name));
     }
 

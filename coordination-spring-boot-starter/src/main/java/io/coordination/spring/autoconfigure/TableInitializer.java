@@ -31,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
-import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
+import org.springframework.boot.sql.init.AbstractScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.boot.sql.init.DatabaseInitializationSettings;
 import org.springframework.core.io.ByteArrayResource;
@@ -44,10 +44,10 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.datasource.init.UncategorizedScriptException;
 
 /**
- * Creates a table of coordination. Spring Boot creates beans that use the database after it. If the database does not answer, the application starts without the
+ * Creates a table of coordination. If the database does not answer, the application starts without the
  * table, which is created as soon as the database answers.
  */
-final class TableInitializer extends DataSourceScriptDatabaseInitializer implements DisposableBean {
+final class TableInitializer extends AbstractScriptDatabaseInitializer implements DisposableBean {
 
     private static final Logger log = LoggerFactory.getLogger(TableInitializer.class);
 
@@ -58,6 +58,7 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
 
     private final Table table;
     private final String name;
+    private final DataSource dataSource;
     private final Runnable precondition;
     private final boolean isRequired;
     private volatile boolean isLate;
@@ -102,7 +103,8 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
     }
 
     TableInitializer(Table table, String name, Jdbc jdbc, DataSource dataSource, Runnable precondition) {
-        super(dataSource, settings(table.script, jdbc.initializeSchema()));
+        super(settings(table.script, jdbc.initializeSchema()));
+        this.dataSource = dataSource;
         this.precondition = precondition;
         this.isRequired = jdbc.initializeSchema() == SchemaInitialization.ALWAYS;
         this.table = table;
@@ -110,7 +112,7 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
     }
 
     DataSource dataSource() {
-        return getDataSource();
+        return dataSource;
     }
 
     /** {@return whether the table may still be missing, as the database did not answer} */
@@ -126,9 +128,9 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
     /** By its address if possible: that needs no connection for each table. */
     @Override
     protected boolean isEmbeddedDatabase() {
-        SimpleDriverDataSource settings = PoolAddress.of(getDataSource());
+        SimpleDriverDataSource settings = PoolAddress.of(dataSource);
         return settings == null || settings.getDriver() == null
-                ? super.isEmbeddedDatabase()
+                ? PoolAddress.isEmbeddedByConnection(dataSource)
                 : PoolAddress.isEmbedded(settings);
     }
 
@@ -163,7 +165,7 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
             return;
         }
         String advice = howToCreate();
-        try (Connection connection = getDataSource().getConnection()) {
+        try (Connection connection = dataSource.getConnection()) {
             JdbcLeaseStore.checkDatabase(connection);
         } catch (IllegalStateException unsupported) {
             String reason = "The script of the table " + name
@@ -185,7 +187,7 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
     }
 
     private String howToCreate() {
-        try (Connection connection = getDataSource().getConnection()) {
+        try (Connection connection = dataSource.getConnection()) {
             return " " + new TableScript(connection, name, table.nameInScript).howToCreate();
         } catch (SQLException silent) {
             log.debug("The database does not say which script it needs", silent);
@@ -208,7 +210,7 @@ final class TableInitializer extends DataSourceScriptDatabaseInitializer impleme
     }
 
     private void run(ResourceDatabasePopulator scripts) {
-        try (Connection connection = getDataSource().getConnection()) {
+        try (Connection connection = dataSource.getConnection()) {
             Object unused = NetworkTimeout.during(connection, () -> {
                 scripts.execute(new SingleConnectionDataSource(connection, true));
                 return scripts;

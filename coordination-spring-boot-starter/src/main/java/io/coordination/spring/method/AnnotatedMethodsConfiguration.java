@@ -6,6 +6,7 @@ import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.spring.job.ScheduledCalls;
+import io.r2dbc.spi.ConnectionFactory;
 import jakarta.validation.executable.ExecutableValidator;
 import org.springframework.aop.config.AopConfigUtils;
 import org.springframework.beans.factory.ObjectProvider;
@@ -19,8 +20,10 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.type.AnnotationMetadata;
+import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.util.function.SingletonSupplier;
+import reactor.core.publisher.Mono;
 
 /**
  * The beans behind {@code @WithLock}, {@code @AtomicOperation}, {@code @LeaderOnly} and {@code @CausalListener}. Without AspectJ on the class path Spring silently
@@ -113,6 +116,18 @@ public final class AnnotatedMethodsConfiguration {
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
         static CommitCheck coordinationCommitCheck() {
             return new CommitCheck();
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass({R2dbcTransactionManager.class, ConnectionFactory.class, Mono.class})
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static class R2dbcTransactions {
+
+        @Bean
+        @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+        static R2dbcCommitCheck coordinationR2dbcCommitCheck() {
+            return new R2dbcCommitCheck();
         }
     }
 }

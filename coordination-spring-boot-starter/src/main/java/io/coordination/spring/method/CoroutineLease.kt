@@ -9,16 +9,16 @@ import kotlinx.coroutines.NonCancellable
 import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.currentCoroutineContext
 import kotlinx.coroutines.ensureActive
-import kotlinx.coroutines.future.await
 import kotlinx.coroutines.isActive
 import kotlinx.coroutines.job
 import kotlinx.coroutines.reactor.awaitSingle
+import kotlinx.coroutines.reactor.awaitSingleOrNull
 import kotlinx.coroutines.withContext
 import reactor.util.context.Context
 
 /** The locks of one coroutine. They are released when its work has ended, also after a cancellation. */
 internal class CoroutineLease
-private constructor(private val lease: Lease, private val wanted: LockSet, private val context: Context) {
+private constructor(private val pending: SubscriptionLease, private val lease: Lease, private val wanted: LockSet, private val context: Context) {
 
     suspend fun <T> hold(work: suspend (Context) -> T): T =
         try {
@@ -30,7 +30,7 @@ private constructor(private val lease: Lease, private val wanted: LockSet, priva
                 work(LeaseContext.with(context, lease))
             }
         } finally {
-            withContext(NonCancellable) { lease.closeAsync().await() }
+            withContext(NonCancellable) { pending.release().awaitSingleOrNull() }
         }
 
     companion object {
@@ -40,7 +40,7 @@ private constructor(private val lease: Lease, private val wanted: LockSet, priva
             currentCoroutineContext().ensureActive()
             val pending = SubscriptionLease()
             try {
-                return CoroutineLease(pending.acquire(wanted, locks, context).awaitSingle(), wanted, context)
+                return CoroutineLease(pending, pending.acquire(wanted, locks, context).awaitSingle(), wanted, context)
             } catch (failure: Throwable) {
                 // A lease may arrive together with the cancellation
                 pending.end()

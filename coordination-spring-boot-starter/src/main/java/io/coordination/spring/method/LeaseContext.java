@@ -4,6 +4,7 @@ import io.coordination.lock.Lease;
 import io.coordination.lock.Resource;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
@@ -13,19 +14,33 @@ import reactor.util.context.ContextView;
  */
 final class LeaseContext {
 
-    private record Rights(Map<Resource, Lease> byResource) {}
+    private record Rights(Map<Resource, Lease> byResource, AtomicBoolean cancelled) {}
 
     private LeaseContext() {}
 
     static Context with(Context context, Lease lease) {
         Map<Resource, Lease> all = new HashMap<>(held(context));
         all.putAll(lease.byResource());
-        return context.put(Lease.class, lease).put(Rights.class, new Rights(all));
+        return context.put(Lease.class, lease).put(Rights.class, new Rights(all, new AtomicBoolean()));
     }
 
     /** The innermost lease of each requested resource. A context may outlive its leases. */
     static Map<Resource, Lease> held(ContextView context) {
         Rights rights = context.getOrDefault(Rights.class, null);
         return rights == null ? Map.of() : rights.byResource();
+    }
+
+    /**
+     * Notes that the work under the innermost lease was cancelled. Call it before the release, so that a transaction which is about to commit rolls back.
+     *
+     * @param inside a result of {@link #with}
+     */
+    static void cancel(ContextView inside) {
+        inside.get(Rights.class).cancelled().set(true);
+    }
+
+    static boolean isCancelled(ContextView context) {
+        Rights rights = context.getOrDefault(Rights.class, null);
+        return rights != null && rights.cancelled().get();
     }
 }

@@ -161,7 +161,8 @@ final class ListenerMethods {
             }
             problems.add("exactlyOnce needs a database that keeps what was handled, and there is none to be used. Add"
                     + " spring-boot-starter-jdbc and one DataSource with its transaction manager, or define one bean of type"
-                    + " JdbcInbox.");
+                    + " JdbcInbox. With R2DBC, Spring Boot creates no DataSource: also define a DataSource, a"
+                    + " JdbcTransactionManager and a @Primary R2dbcTransactionManager as beans.");
         }
         return options;
     }

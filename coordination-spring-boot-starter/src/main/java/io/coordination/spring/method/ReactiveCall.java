@@ -7,6 +7,7 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.springframework.aop.ProxyMethodInvocation;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
 /** Runs a method that returns a Mono or Flux: each subscription has a lease of its own. Never blocks. */
@@ -28,34 +29,30 @@ record ReactiveCall(LockedMethod method) implements MethodCall {
                         refused -> method.skips(refused, call) ? Mono.empty() : Mono.error(refused));
         return Flux.usingWhen(
                         acquisition,
-                        held -> body(call, held).contextWrite(inside -> LeaseContext.with(inside, held)),
-                        ReactiveCall::release,
-                        ReactiveCall::releaseAfter,
-                        ReactiveCall::release)
+                        held -> body(call, held, LeaseContext.with(Context.of(context), held)),
+                        held -> lease.release(),
+                        (held, failure) -> lease.release(),
+                        held -> lease.release())
                 .doFinally(signal -> lease.end());
     }
 
-    private Flux<Object> body(ProxyMethodInvocation call, Lease lease) {
+    private Flux<Object> body(ProxyMethodInvocation call, Lease lease, Context inside) {
         Flux<Object> body = Flux.from(Publishers.ofCall(call));
         if (method.endsWhenLost()) {
             // Completes instead of failing: takeUntilOther cancels the body only then
             body = body.takeUntilOther(Mono.create(sink -> lease.onLost(loss -> sink.success())));
         }
         // Checked before the release: Reactor wraps failures of a clean-up
-        return body.doOnComplete(() -> LostLease.throwIfLost(lease));
+        return body.doOnComplete(() -> LostLease.throwIfLost(lease))
+                .doOnError(failure -> noteLoss(lease, failure))
+                .doOnCancel(() -> LeaseContext.cancel(inside))
+                .contextWrite(inside);
     }
 
-    private static Mono<Void> release(Lease lease) {
-        return Mono.fromFuture(lease::closeAsync, true).then();
-    }
-
-    private static Mono<Void> releaseAfter(Lease lease, Throwable failure) {
-        return Mono.defer(() -> {
-            LeaseLostException lost = LostLease.exceptionOf(lease);
-            if (lost != null && !(failure instanceof LeaseLostException)) {
-                failure.addSuppressed(lost);
-            }
-            return release(lease);
-        });
+    private static void noteLoss(Lease lease, Throwable failure) {
+        LeaseLostException lost = LostLease.exceptionOf(lease);
+        if (lost != null && !(failure instanceof LeaseLostException)) {
+            failure.addSuppressed(lost);
+        }
     }
 }

@@ -4,6 +4,8 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockSet;
 import io.coordination.lock.LockSets;
+import io.coordination.lock.Resource;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -15,11 +17,21 @@ final class SubscriptionLease {
 
     private @Nullable Lease granted;
     private boolean hasEnded;
+    private volatile @Nullable OuterTransaction transaction;
 
-    /** Obtains the lease at subscription. Re-enters the resources that surrounding publishers hold. */
+    /** Obtains the lease at subscription. Re-enters the resources that surrounding publishers hold, or that an outer transaction keeps. Such a transaction keeps this lease too. */
     Mono<Lease> acquire(LockSet wanted, DistributedLockManager locks, ContextView context) {
+        OuterTransaction outer = new OuterTransaction(context);
+        transaction = outer;
+        return Mono.fromFuture(() -> outer.enter(() -> wanted), true)
+                .flatMap(held -> request(wanted, locks, held))
+                .doOnNext(outer::keep)
+                .doOnError(failure -> outer.leave());
+    }
+
+    private Mono<Lease> request(LockSet wanted, DistributedLockManager locks, Map<Resource, Lease> held) {
         return Mono.create(sink -> {
-            CompletableFuture<Lease> pending = LockSets.acquireAsync(locks, wanted, LeaseContext.held(context));
+            CompletableFuture<Lease> pending = LockSets.acquireAsync(locks, wanted, held);
             sink.onCancel(() -> pending.cancel(false));
             CompletableFuture<Lease> unused = pending.whenComplete((lease, failure) -> {
                 if (failure != null) {
@@ -45,14 +57,35 @@ final class SubscriptionLease {
         return false;
     }
 
+    /** As {@link #end}, and completes when the store has released the lock, or has failed to. */
+    Mono<Void> release() {
+        return Mono.defer(() -> {
+            Lease last = markEnded();
+            Mono<Void> released = last == null
+                    ? Mono.empty()
+                    : Mono.fromFuture(last.closeAsync(), true).then();
+            leaveTransaction();
+            return released;
+        });
+    }
+
     void end() {
-        Lease last;
-        synchronized (this) {
-            hasEnded = true;
-            last = granted;
-        }
+        Lease last = markEnded();
         if (last != null) {
             last.close();
+        }
+        leaveTransaction();
+    }
+
+    private synchronized @Nullable Lease markEnded() {
+        hasEnded = true;
+        return granted;
+    }
+
+    private void leaveTransaction() {
+        OuterTransaction outer = transaction;
+        if (outer != null) {
+            outer.leave();
         }
     }
 }

@@ -34,6 +34,7 @@ final class SubscriptionTurn {
     private final OperationMethod method;
     private final OperationCall call;
     private final ContextView surroundings;
+    private final OuterTransaction transaction;
     private final CompletableFuture<OperationHandle<@Nullable Object>> submitted = new CompletableFuture<>();
 
     private volatile boolean cancelled;
@@ -43,6 +44,7 @@ final class SubscriptionTurn {
         this.method = method;
         this.call = new OperationCall(method, invocation);
         this.surroundings = surroundings;
+        this.transaction = new OuterTransaction(surroundings);
     }
 
     /** Submits the operation. The sink gets its result, unless the body has given it a value before. */
@@ -70,9 +72,29 @@ final class SubscriptionTurn {
                     .<OperationContext>getOrEmpty(OperationContext.class)
                     .or(executor::current)
                     .orElse(null);
-            List<Lease> held = heldAround();
-            if (outer == null && held.isEmpty()) {
-                follow(executor.submit(operation));
+            LockedMethod lock = method.lock();
+            if (lock == null) {
+                dispatch(operation, outer, Map.of());
+            } else {
+                CompletableFuture<Void> unusedEnd = transaction
+                        .enter(() -> lock.locksOf(call.invocation()))
+                        .thenAccept(rights -> dispatch(operation, outer, rights));
+            }
+        } catch (RuntimeException refused) {
+            fail(refused);
+        }
+    }
+
+    /** @param rights the leases that the operation may re-enter */
+    private void dispatch(
+            Operation<@Nullable Object> operation, @Nullable OperationContext outer, Map<Resource, Lease> rights) {
+        try {
+            List<Lease> held = heldAround(rights);
+            if (cancelled) {
+                transaction.leave();
+                result.complete(null);
+            } else if (outer == null && held.isEmpty()) {
+                follow(method.executor().get().submit(operation));
             } else if (outer != null && method.beginsAtOnce()) {
                 startWithin(outer, held, operation);
             } else {
@@ -103,15 +125,17 @@ final class SubscriptionTurn {
         return Publishers.ofCall(call.invocation());
     }
 
-    /** The Reactor context of the method's publisher. */
+    /** The Reactor context of the method's publisher. An outer transaction keeps the lease from now on. */
     Context within(Context context, OperationContext operation) {
         Context inside = context.put(OperationContext.class, operation);
-        return method.lock() == null
-                ? inside
-                : operation
-                        .lease()
-                        .map(lease -> LeaseContext.with(inside, lease))
-                        .orElse(inside);
+        Lease lease = method.lock() == null ? null : operation.lease().orElse(null);
+        if (lease == null) {
+            return inside;
+        }
+        transaction.keep(lease);
+        Context locked = LeaseContext.with(inside, lease);
+        operation.onCancel(() -> LeaseContext.cancel(locked));
+        return locked;
     }
 
     /** The failure with which cancelled work ends. */
@@ -120,10 +144,9 @@ final class SubscriptionTurn {
         return cancellation == null ? new CancellationException("The subscription was cancelled.") : cancellation;
     }
 
-    /** The leases that surrounding publishers hold on the resources of this call. */
-    private List<Lease> heldAround() {
+    /** The leases among these that are on the resources of this call. */
+    private List<Lease> heldAround(Map<Resource, Lease> held) {
         LockedMethod lock = method.lock();
-        Map<Resource, Lease> held = LeaseContext.held(surroundings);
         return lock == null || held.isEmpty()
                 ? List.of()
                 : lock.locksOf(call.invocation()).resources().stream()
@@ -180,6 +203,7 @@ final class SubscriptionTurn {
     private void follow(OperationHandle<@Nullable Object> handle) {
         submitted.complete(handle);
         CompletableFuture<@Nullable Object> unused = handle.result().whenComplete((value, failure) -> {
+            transaction.leave();
             if (failure == null) {
                 result.complete(value);
             } else {
@@ -189,6 +213,7 @@ final class SubscriptionTurn {
     }
 
     private void fail(Throwable failure) {
+        transaction.leave();
         if (call.isSkippedBy(failure)) {
             result.complete(null);
         } else {

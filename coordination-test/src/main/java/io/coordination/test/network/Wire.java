@@ -5,9 +5,11 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
 
@@ -27,6 +29,7 @@ public final class Wire implements AutoCloseable {
     private boolean cut;
     private boolean silentThere;
     private boolean silentBack;
+    private volatile Duration delay = Duration.ZERO;
 
     /**
      * A wire that passes everything on.
@@ -82,6 +85,11 @@ public final class Wire implements AutoCloseable {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Holds data back for this time in each direction, as a distant server does. */
+    public void delay(Duration eachWay) {
+        delay = eachWay;
     }
 
     /** Passes everything on again. */
@@ -140,6 +148,7 @@ public final class Wire implements AutoCloseable {
         try {
             int read = from.getInputStream().read(buffer);
             while (mayPass(there, to) && read >= 0) {
+                LockSupport.parkNanos(delay.toNanos());
                 to.getOutputStream().write(buffer, 0, read);
                 read = from.getInputStream().read(buffer);
             }

@@ -1,0 +1,82 @@
+package io.coordination.spring.autoconfigure;
+
+import io.coordination.jdbc.NetworkTimeout;
+import java.sql.Driver;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Properties;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.jdbc.datasource.SimpleDriverDataSource;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The address of a database for which the application has no DataSource.
+ *
+ * @param properties for the driver
+ * @param driverClass null if the URL tells it
+ */
+record JdbcAddress(
+        String url,
+        Map<String, String> properties,
+        @Nullable String user,
+        @Nullable String password,
+        @Nullable String driverClass) {
+
+    private record KnownDriver(String className, String dependency) {}
+
+    private static final Map<String, KnownDriver> DRIVERS = Map.of(
+            "jdbc:postgresql:", new KnownDriver("org.postgresql.Driver", "org.postgresql:postgresql"),
+            "jdbc:mariadb:", new KnownDriver("org.mariadb.jdbc.Driver", "org.mariadb.jdbc:mariadb-java-client"),
+            "jdbc:mysql:", new KnownDriver("com.mysql.cj.jdbc.Driver", "com.mysql:mysql-connector-j"),
+            "jdbc:h2:", new KnownDriver("org.h2.Driver", "com.h2database:h2"));
+
+    /** Stops the start. It quotes no address, as that may contain a password. */
+    static InvalidConfigurationPropertyValueException refusal(String reason) {
+        return new InvalidConfigurationPropertyValueException("coordination.store", "jdbc", reason);
+    }
+
+    /** A data source without a pool: the locks keep their few connections themselves. */
+    DataSource dataSource() {
+        Properties all = new Properties();
+        all.putAll(NetworkTimeout.ofLogin(url));
+        all.putAll(properties);
+        SimpleDriverDataSource direct = new SimpleDriverDataSource(driver(), url, all);
+        direct.setUsername(user);
+        direct.setPassword(password);
+        return direct;
+    }
+
+    private Driver driver() {
+        if (driverClass != null) {
+            return load(new KnownDriver(driverClass, "that has " + driverClass));
+        }
+        for (Map.Entry<String, KnownDriver> known : DRIVERS.entrySet()) {
+            if (url.startsWith(known.getKey())) {
+                return load(known.getValue());
+            }
+        }
+        try {
+            return DriverManager.getDriver(url);
+        } catch (SQLException unknown) {
+            throw refusal("No JDBC driver accepts spring.datasource.url. Set it to a URL such as"
+                    + " jdbc:postgresql://host/database, or add its driver.");
+        }
+    }
+
+    private static Driver load(KnownDriver driver) {
+        if (!ClassUtils.isPresent(driver.className(), null)) {
+            throw refusal("Locks use JDBC beside R2DBC, and the JDBC driver is missing. Add the dependency "
+                    + driver.dependency() + ".");
+        }
+        return BeanUtils.instantiateClass(ClassUtils.resolveClassName(driver.className(), null), Driver.class);
+    }
+
+    @Override
+    public String toString() {
+        return "JdbcAddress[hidden]";
+    }
+}

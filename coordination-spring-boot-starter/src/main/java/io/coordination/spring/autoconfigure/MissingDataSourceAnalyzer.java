@@ -1,0 +1,40 @@
+package io.coordination.spring.autoconfigure;
+
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
+import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
+import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.core.annotation.Order;
+
+/** Explains why a bean that works in JDBC transactions is missing. It comes before Spring Boot's analyzer, which would advise to define that bean. */
+@Order(0)
+final class MissingDataSourceAnalyzer extends AbstractFailureAnalyzer<NoSuchBeanDefinitionException> {
+
+    /** Ends each advice to configure a DataSource, as the usual way has no effect beside R2DBC. */
+    static final String WITH_R2DBC =
+            " With R2DBC, Spring Boot creates no DataSource: add spring-boot-starter-jdbc, and define a"
+                    + " DataSource, a JdbcTransactionManager and a @Primary R2dbcTransactionManager as beans.";
+
+    /** By name, as some cannot be loaded without spring-jdbc. */
+    private static final Set<String> TYPES = Set.of(
+            "io.coordination.jdbc.JdbcFencingGuard",
+            "io.coordination.jdbc.JdbcInbox",
+            "io.coordination.state.SharedStates");
+
+    @Override
+    protected @Nullable FailureAnalysis analyze(Throwable failure, NoSuchBeanDefinitionException cause) {
+        Class<?> type = cause.getBeanType();
+        if (type == null || !TYPES.contains(type.getName()) || cause instanceof NoUniqueBeanDefinitionException) {
+            return null;
+        }
+        return new FailureAnalysis(
+                "The application needs a bean of type " + type.getSimpleName()
+                        + ", which works in the JDBC transactions"
+                        + " of its callers. There is no DataSource, or there are several and none is primary.",
+                "Add spring-boot-starter-jdbc and set spring.datasource.url, or mark one DataSource as @Primary."
+                        + WITH_R2DBC,
+                cause);
+    }
+}

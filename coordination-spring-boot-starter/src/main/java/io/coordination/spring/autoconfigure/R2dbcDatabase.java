@@ -1,0 +1,107 @@
+package io.coordination.spring.autoconfigure;
+
+import io.r2dbc.spi.ConnectionFactory;
+import io.r2dbc.spi.ConnectionFactoryOptions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.r2dbc.OptionsCapableConnectionFactory;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
+
+/** Finds the database of an application with R2DBC, for which Spring Boot creates no DataSource. Loaded only if R2DBC is present. */
+final class R2dbcDatabase {
+
+    private R2dbcDatabase() {}
+
+    /** An address for JDBC comes first. As in Spring Boot, connection details override properties. */
+    static DataSource dataSource(ListableBeanFactory beans, Environment environment) {
+        return ofConnectionDetails(beans)
+                .or(() -> ofProperties(Binder.get(environment)))
+                .orElseGet(() -> R2dbcUrl.translate(options(beans)))
+                .dataSource();
+    }
+
+    /** Testcontainers and Docker Compose provide them. Spring Boot 4 has moved their type. */
+    private static Optional<JdbcAddress> ofConnectionDetails(ListableBeanFactory beans) {
+        return Stream.of(
+                        "org.springframework.boot.autoconfigure.jdbc.JdbcConnectionDetails",
+                        "org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails")
+                .filter(name -> ClassUtils.isPresent(name, null))
+                .<Object>flatMap(
+                        name -> Stream.ofNullable(beans.getBeanProvider(ClassUtils.resolveClassName(name, null))
+                                .getIfUnique()))
+                .findFirst()
+                .map(BeanWrapperImpl::new)
+                .map(details -> new JdbcAddress(
+                        Objects.requireNonNull(text(details, "jdbcUrl")),
+                        Map.of(),
+                        text(details, "username"),
+                        text(details, "password"),
+                        text(details, "driverClassName")));
+    }
+
+    private static @Nullable String text(BeanWrapper details, String property) {
+        return (String) details.getPropertyValue(property);
+    }
+
+    private static Optional<JdbcAddress> ofProperties(Binder binder) {
+        String url = text(binder, "url");
+        if (url == null || url.isBlank()) {
+            return Optional.empty();
+        }
+        refusePoolSettings(binder);
+        return Optional.of(new JdbcAddress(
+                url, Map.of(), text(binder, "username"), text(binder, "password"), text(binder, "driver-class-name")));
+    }
+
+    private static @Nullable String text(Binder binder, String name) {
+        return binder.bind("spring.datasource." + name, String.class).orElse(null);
+    }
+
+    /** These can choose the schema or TLS, and there is no pool to apply them. */
+    private static void refusePoolSettings(Binder binder) {
+        List<String> ignored = Stream.of("schema", "catalog", "connection-init-sql", "data-source-properties")
+                .map(name -> "spring.datasource.hikari." + name)
+                .filter(name -> name.endsWith("properties")
+                        ? binder.bind(name, Bindable.mapOf(String.class, String.class))
+                                .isBound()
+                        : binder.bind(name, String.class).isBound())
+                .toList();
+        if (!ignored.isEmpty()) {
+            throw JdbcAddress.refusal("With R2DBC there is no JDBC pool, so the locks would ignore "
+                    + String.join(" and ", ignored) + ". Move these settings into spring.datasource.url.");
+        }
+    }
+
+    /** The options with which Spring Boot has built the factory: from properties or connection details, and from customizers. */
+    private static Map<String, Object> options(ListableBeanFactory beans) {
+        ConnectionFactory factory =
+                beans.getBeanProvider(ConnectionFactory.class).getIfUnique();
+        if (factory == null) {
+            throw R2dbcUrl.untranslatable("there are several ConnectionFactory beans, and none is primary");
+        }
+        OptionsCapableConnectionFactory built = OptionsCapableConnectionFactory.unwrapFrom(factory);
+        if (built == null) {
+            throw R2dbcUrl.untranslatable("the ConnectionFactory bean does not tell its options");
+        }
+        ConnectionFactoryOptions options = built.getOptions();
+        Map<String, Object> byName = new HashMap<>();
+        // Only the filter of a copy gets to see all options
+        Object unused = ConnectionFactoryOptions.builder().from(options, option -> {
+            byName.put(option.name(), options.getRequiredValue(option));
+            return false;
+        });
+        return byName;
+    }
+}

@@ -1,0 +1,212 @@
+package io.coordination.spring.autoconfigure;
+
+import java.io.File;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates the options of an R2DBC connection for the JDBC driver. Each option is translated, known to be without effect on locks, or refused. So
+ * the locks never connect with weaker TLS than the application, or to another schema.
+ */
+final class R2dbcUrl {
+
+    /** They tune the pool or the R2DBC driver. */
+    private static final Set<String> WITHOUT_EFFECT = Set.of("""
+            acquireRetry backgroundEvictionInterval initialSize maxAcquireTime maxCreateConnectionTime maxIdleTime maxLifeTime
+            maxSize maxValidationTime minIdle poolName registerJmx validationDepth validationQuery
+            connectTimeout lockWaitTimeout statementTimeout socketTimeout loopResources tcpAbortiveClose tcpKeepAlive tcpNoDelay
+            applicationName autodetectExtensions compatibilityMode errorResponseLogLevel extensions fetchSize forceBinary
+            maxMessageSize noticeLogLevel preferAttachedBuffers preparedStatementCacheQueries timeZone
+            allowMultiQueries allowPipelining autocommit collation connectionAttributes isolationLevel maxAllowedPacket
+            prepareCacheSize timezone tinyInt1isBit useServerPrepStmts
+            allowLoadLocalInfileInPath compressionAlgorithms connectionTimeZone forceConnectionTimeZoneToSession localInfileBufferSize
+            metrics preserveInstants queryCacheSize serverZoneId useServerPrepareStatement zeroDate zstdCompressionLevel
+            """.split("\\s+"));
+
+    private static final Map<String, String> POSTGRES_MODES = Map.of(
+            "disable", "disable",
+            "allow", "allow",
+            "prefer", "prefer",
+            "require", "require",
+            "verify-ca", "verify-ca",
+            "verify-full", "verify-full");
+
+    private static final Map<String, String> MARIADB_MODES = Map.of(
+            "disable", "disable",
+            "disabled", "disable",
+            "trust", "trust",
+            "required", "trust",
+            "verify-ca", "verify-ca",
+            "verify-full", "verify-full",
+            "verify-identity", "verify-full");
+
+    private static final Map<String, String> MYSQL_MODES = Map.of(
+            "disabled", "DISABLED",
+            "preferred", "PREFERRED",
+            "required", "REQUIRED",
+            "verify-ca", "VERIFY_CA",
+            "verify-identity", "VERIFY_IDENTITY");
+
+    /** The options that are not translated yet. */
+    private final Map<String, Object> remaining;
+
+    private final Map<String, String> properties = new HashMap<>();
+
+    private R2dbcUrl(Map<String, Object> options) {
+        remaining = new TreeMap<>(options);
+        remaining.keySet().removeAll(WITHOUT_EFFECT);
+        // Spring Boot leaves it empty when it takes "pool" out of the URL
+        remaining.remove("protocol", "");
+    }
+
+    static JdbcAddress translate(Map<String, Object> options) {
+        return new R2dbcUrl(options).address();
+    }
+
+    static RuntimeException untranslatable(String reason) {
+        return JdbcAddress.refusal("Locks use JDBC beside R2DBC, and cannot derive their address: " + reason
+                + ". Set spring.datasource.url, spring.datasource.username and spring.datasource.password for the same"
+                + " database, with its schema and TLS options. Spring Boot creates no DataSource bean from them.");
+    }
+
+    private JdbcAddress address() {
+        String driver = String.valueOf(take("driver"));
+        String user = take("user");
+        String password = take("password");
+        String url = switch (driver) {
+            case "postgresql", "postgres" -> postgres();
+            case "mariadb" -> mariaDb();
+            case "mysql" -> mySql();
+            case "h2" -> h2();
+            default -> throw untranslatable("the R2DBC driver \"" + driver + "\" is unknown");
+        };
+        if (!remaining.isEmpty()) {
+            throw untranslatable("these R2DBC options have no translation: " + String.join(", ", remaining.keySet()));
+        }
+        return new JdbcAddress(url, properties, user, password, null);
+    }
+
+    private String postgres() {
+        sslMode("sslmode", POSTGRES_MODES, "verify-full");
+        copy("currentSchema", "currentSchema");
+        copy("schema", "currentSchema");
+        copy("channel_binding", "channelBinding");
+        copy("channelBinding", "channelBinding");
+        properties.computeIfPresent("channelBinding", (name, value) -> value.toLowerCase(Locale.ROOT));
+        // R2DBC also looks for it on the class path, and JDBC does not
+        if (remaining.get("sslRootCert") instanceof String path && new File(path).isFile()) {
+            copy("sslRootCert", "sslrootcert");
+        } else if (properties.getOrDefault("sslmode", "").startsWith("verify")) {
+            // R2DBC trusts the certificates of the JVM, and JDBC would read ~/.postgresql/root.crt
+            properties.put("sslfactory", "org.postgresql.ssl.DefaultJavaSSLFactory");
+        }
+        Object settings = remaining.remove("options");
+        if (settings != null) {
+            properties.put("options", serverSettings(settings));
+        }
+        return "jdbc:postgresql://" + server() + "/" + URLEncoder.encode(database(), StandardCharsets.UTF_8);
+    }
+
+    /** R2DBC takes a map or "a=1;b=2". The server takes "-c a=1 -c b=2". */
+    private static String serverSettings(Object settings) {
+        Stream<String> all = settings instanceof Map<?, ?> map
+                ? map.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue())
+                : Arrays.stream(settings.toString().split(";"));
+        return all.filter(each -> !each.isBlank())
+                .map(each -> "-c " + each.strip().replaceAll("[\\\\\\s]", "\\\\$0"))
+                .collect(Collectors.joining(" "));
+    }
+
+    private String mariaDb() {
+        sslMode("sslMode", MARIADB_MODES, "verify-full");
+        copy("serverSslCert", "serverSslCert");
+        copy("tlsProtocol", "enabledSslProtocols");
+        return likeMySql("jdbc:mariadb://");
+    }
+
+    private String mySql() {
+        sslMode("sslMode", MYSQL_MODES, "VERIFY_IDENTITY");
+        copy("tlsVersion", "tlsVersions");
+        copy("serverRSAPublicKeyFile", "serverRSAPublicKeyFile");
+        return likeMySql("jdbc:mysql://");
+    }
+
+    private String likeMySql(String prefix) {
+        Stream.of("allowPublicKeyRetrieval", "createDatabaseIfNotExist", "sessionVariables")
+                .forEach(name -> copy(name, name));
+        return prefix + server() + "/" + database();
+    }
+
+    private String h2() {
+        String protocol = take("protocol");
+        if (!"mem".equals(protocol) && !"file".equals(protocol)) {
+            throw untranslatable("the H2 database is neither in memory nor in a file");
+        }
+        String options = Objects.requireNonNullElse(take("options"), "");
+        if (protocol.equals("mem") && !options.toUpperCase(Locale.ROOT).contains("DB_CLOSE_DELAY")) {
+            // H2 would drop the tables with the connection that has created them
+            properties.put("DB_CLOSE_DELAY", "-1");
+        }
+        return "jdbc:h2:" + protocol + ":" + database() + (options.isEmpty() ? "" : ";" + options);
+    }
+
+    /**
+     * @param modes the modes of the JDBC driver, by those of R2DBC
+     * @param secure the mode for a URL with r2dbcs that names none
+     */
+    private void sslMode(String property, Map<String, String> modes, String secure) {
+        if (Boolean.parseBoolean(take("ssl"))) {
+            properties.put(property, secure);
+        }
+        for (String option : new String[] {"sslmode", "sslMode"}) {
+            String mode = modes.get(String.valueOf(remaining.get(option))
+                    .toLowerCase(Locale.ROOT)
+                    .replace('_', '-'));
+            if (mode != null) {
+                remaining.remove(option);
+                properties.put(property, mode);
+            }
+        }
+    }
+
+    private String server() {
+        String host = take("host");
+        if (host == null) {
+            throw untranslatable("the R2DBC address has no host");
+        }
+        String port = take("port");
+        boolean isBareIpv6 = !host.startsWith("[") && !host.contains(",") && host.contains(":");
+        return (isBareIpv6 ? "[" + host + "]" : host) + (port == null ? "" : ":" + port);
+    }
+
+    private String database() {
+        return Objects.requireNonNullElse(take("database"), "");
+    }
+
+    private void copy(String option, String property) {
+        String value = take(option);
+        if (value != null) {
+            properties.put(property, value);
+        }
+    }
+
+    /** Returns null if the option is missing. It also remains if it is no plain value, such as a supplier of passwords. */
+    private @Nullable String take(String option) {
+        Object value = remaining.get(option);
+        boolean isPlain = value instanceof CharSequence
+                || value instanceof Number
+                || value instanceof Boolean
+                || value instanceof Enum<?>;
+        return isPlain ? String.valueOf(remaining.remove(option)) : null;
+    }
+}

@@ -1,0 +1,33 @@
+package io.coordination.spring.autoconfigure;
+
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
+import org.springframework.boot.sql.init.DatabaseInitializationSettings;
+
+/**
+ * Runs a {@link TableInitializer} as a bean. Spring Boot recognizes the superclass, and creates this bean after the migrations and before the
+ * beans that use the database. A class of its own, because an application with R2DBC lacks that superclass.
+ */
+final class TableInitializerBean extends DataSourceScriptDatabaseInitializer implements DisposableBean {
+
+    private final TableInitializer initializer;
+
+    TableInitializerBean(TableInitializer initializer) {
+        super(initializer.dataSource(), new DatabaseInitializationSettings());
+        this.initializer = initializer;
+    }
+
+    TableInitializer initializer() {
+        return initializer;
+    }
+
+    @Override
+    public boolean initializeDatabase() {
+        return initializer.initializeDatabase();
+    }
+
+    @Override
+    public void destroy() {
+        initializer.destroy();
+    }
+}

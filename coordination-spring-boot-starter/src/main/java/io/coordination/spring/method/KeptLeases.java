@@ -1,0 +1,174 @@
+package io.coordination.spring.method;
+
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseState;
+import io.coordination.lock.LockSet;
+import io.coordination.lock.Resource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.reactive.TransactionContext;
+import org.springframework.transaction.reactive.TransactionSynchronization;
+import org.springframework.transaction.reactive.TransactionSynchronizationManager;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+import reactor.util.context.ContextView;
+
+/**
+ * The leases that were taken inside a reactive transaction, or inside one that it has suspended. Each stays until its transaction has completed, and later
+ * calls re-enter it.
+ *
+ * <p>Unlike a thread, a reactive transaction can make several calls at once. Those on one resource run one after another: if all re-entered, they would overlap,
+ * and if none did, they would wait for their own transaction.
+ */
+final class KeptLeases {
+
+    private final TransactionSynchronizationManager transaction;
+    private final Map<Resource, Lease> leases = new ConcurrentHashMap<>();
+
+    /** Completes when all calls on the resource so far have ended. Guarded by itself. */
+    private final Map<Resource, CompletableFuture<?>> calls = new HashMap<>();
+
+    private KeptLeases(TransactionSynchronizationManager transaction) {
+        this.transaction = transaction;
+    }
+
+    /** Returns null outside of a transaction. */
+    static @Nullable KeptLeases of(ContextView context) {
+        TransactionContext current = context.getOrDefault(TransactionContext.class, null);
+        if (current == null) {
+            return null;
+        }
+        TransactionSynchronizationManager transaction = new TransactionSynchronizationManager(current);
+        synchronized (current) {
+            KeptLeases kept = (KeptLeases) transaction.getResource(KeptLeases.class);
+            if (kept == null) {
+                kept = new KeptLeases(transaction);
+                transaction.bindResource(KeptLeases.class, kept);
+            }
+            return kept;
+        }
+    }
+
+    Collection<Lease> all() {
+        return leases.values();
+    }
+
+    /**
+     * Queues a call, and completes with the leases that it may re-enter. If earlier calls outlast its wait, it gets only the enclosing leases, and finds the
+     * lock busy.
+     *
+     * @param enclosing the leases of the publishers around the call
+     * @param end completes when the call has ended
+     */
+    CompletableFuture<Map<Resource, Lease>> enter(
+            LockSet wanted, Map<Resource, Lease> enclosing, CompletableFuture<?> end) {
+        List<Resource> resources = wanted.resources().stream()
+                .filter(resource -> !isHeld(enclosing.get(resource)))
+                .toList();
+        CompletableFuture<?> earlier = queue(resources, end);
+        if (earlier.isDone()) {
+            return CompletableFuture.completedFuture(withKept(enclosing, resources));
+        }
+        return earlier.thenApply(ended -> withKept(enclosing, resources))
+                .completeOnTimeout(enclosing, wanted.waitAtMost().toNanos(), TimeUnit.NANOSECONDS)
+                // On another thread, or a long queue of calls that end at once would overflow the stack
+                .thenApplyAsync(rights -> rights, Schedulers.boundedElastic()::schedule);
+    }
+
+    private CompletableFuture<?> queue(List<Resource> resources, CompletableFuture<?> end) {
+        synchronized (calls) {
+            CompletableFuture<?> earlier = CompletableFuture.allOf(resources.stream()
+                    .filter(calls::containsKey)
+                    .map(calls::get)
+                    .toArray(CompletableFuture<?>[]::new));
+            CompletableFuture<?> withThis = CompletableFuture.allOf(earlier, end);
+            resources.forEach(resource -> calls.put(resource, withThis));
+            return earlier;
+        }
+    }
+
+    private Map<Resource, Lease> withKept(Map<Resource, Lease> enclosing, List<Resource> resources) {
+        Map<Resource, Lease> rights = new HashMap<>(enclosing);
+        for (Resource resource : resources) {
+            Lease kept = leases.get(resource);
+            if (kept != null) {
+                rights.put(resource, kept);
+            }
+        }
+        return rights;
+    }
+
+    private static boolean isHeld(@Nullable Lease lease) {
+        return lease != null && lease.state() != LeaseState.RELEASED;
+    }
+
+    /** Keeps a second handle on each grant: the lock is free when the call and the transaction have both ended. */
+    void keep(Lease lease) {
+        Release release = release();
+        if (release != null) {
+            lease.byResource().forEach(release::add);
+        }
+    }
+
+    /** Returns null if no transaction is running. */
+    private synchronized @Nullable Release release() {
+        if (!transaction.isSynchronizationActive() || !transaction.isActualTransactionActive()) {
+            return null;
+        }
+        for (TransactionSynchronization each : transaction.getSynchronizations()) {
+            if (each instanceof Release release) {
+                return release;
+            }
+        }
+        Release release = new Release();
+        transaction.registerSynchronization(release);
+        return release;
+    }
+
+    /** The leases of one transaction. */
+    private final class Release implements TransactionSynchronization {
+
+        private final Map<Resource, Lease> own = new ConcurrentHashMap<>();
+        private volatile boolean hasCompleted;
+
+        void add(Resource resource, Lease lease) {
+            Lease second = lease.reenter();
+            if (leases.putIfAbsent(resource, second) != null) {
+                second.close();
+                return;
+            }
+            own.put(resource, second);
+            // A cancelled transaction completes while its calls still run
+            if (hasCompleted) {
+                leases.remove(resource, second);
+                second.close();
+            }
+        }
+
+        @Override
+        public Mono<Void> beforeCommit(boolean readOnly) {
+            return Mono.fromRunnable(() -> leases.values().forEach(LostLease::throwIfLost));
+        }
+
+        /** Closes all before it waits for the store, so that their releases share a call. */
+        @Override
+        public Mono<Void> afterCompletion(int status) {
+            return Mono.defer(() -> {
+                hasCompleted = true;
+                List<Mono<Boolean>> releases = new ArrayList<>();
+                own.forEach((resource, lease) -> {
+                    leases.remove(resource, lease);
+                    releases.add(Mono.fromFuture(lease.closeAsync(), true));
+                });
+                return Mono.when(releases);
+            });
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package io.coordination.spring.method;
+
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseLostException;
+import io.r2dbc.spi.Connection;
+import io.r2dbc.spi.ConnectionFactory;
+import io.r2dbc.spi.Wrapped;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.InfrastructureProxy;
+import org.springframework.r2dbc.connection.DelegatingConnectionFactory;
+import org.springframework.r2dbc.connection.R2dbcTransactionManager;
+import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
+
+/**
+ * Lets no R2DBC transaction commit under a lost lease. The leases are in the Reactor context, which a transaction manager shows to none of its listeners, but to
+ * its connection factory. So each manager gets a factory whose connections check the leases in their commit. That covers every way to begin a transaction, and
+ * no bean is replaced.
+ */
+final class R2dbcCommitCheck implements BeanPostProcessor {
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String beanName) {
+        if (bean instanceof R2dbcTransactionManager manager) {
+            ConnectionFactory factory = manager.getConnectionFactory();
+            if (factory != null && !(factory instanceof CheckingFactory)) {
+                manager.setConnectionFactory(new CheckingFactory(factory));
+            }
+        }
+        return bean;
+    }
+
+    /** As an {@link InfrastructureProxy}, it binds the connection of a transaction to the original factory, where the application looks for it. */
+    private static final class CheckingFactory extends DelegatingConnectionFactory implements InfrastructureProxy {
+
+        CheckingFactory(ConnectionFactory target) {
+            super(target);
+        }
+
+        @Override
+        public Object getWrappedObject() {
+            ConnectionFactory target = getTargetConnectionFactory();
+            return target instanceof InfrastructureProxy proxy ? proxy.getWrappedObject() : target;
+        }
+
+        @Override
+        public Mono<? extends Connection> create() {
+            return Mono.deferContextual(context -> {
+                List<Lease> leases = leasesAround(context);
+                return leases.isEmpty()
+                        ? super.create()
+                        : super.create().map(connection -> new CheckedCommit(connection, leases, context).proxy());
+            });
+        }
+
+        /** Includes a lease that the application has put into the context itself. */
+        private static List<Lease> leasesAround(ContextView context) {
+            List<Lease> leases = new ArrayList<>(LeaseContext.held(context).values());
+            context.<Lease>getOrEmpty(Lease.class).ifPresent(leases::add);
+            KeptLeases kept = KeptLeases.of(context);
+            if (kept != null) {
+                leases.addAll(kept.all());
+            }
+            return leases;
+        }
+    }
+
+    private record CheckedCommit(Connection target, List<Lease> leases, ContextView context)
+            implements InvocationHandler {
+
+        Connection proxy() {
+            return (Connection) Proxy.newProxyInstance(
+                    Connection.class.getClassLoader(), new Class<?>[] {Connection.class, Wrapped.class}, this);
+        }
+
+        @Override
+        public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
+            return switch (method.getName()) {
+                case "commitTransaction" -> commit();
+                case "unwrap" -> arguments == null ? target : unwrap((Class<?>) arguments[0]);
+                case "equals" -> arguments != null && proxy == arguments[0];
+                default ->
+                    AopUtils.invokeJoinpointUsingReflection(
+                            target, method, arguments == null ? new Object[0] : arguments);
+            };
+        }
+
+        private @Nullable Object unwrap(Class<?> type) {
+            if (type.isInstance(target)) {
+                return target;
+            }
+            return target instanceof Wrapped<?> wrapped ? wrapped.unwrap(type) : null;
+        }
+
+        /** Holds handles of its own meanwhile. A cancellation closes those of the call at once, but cannot stop a commit. */
+        private Mono<Void> commit() {
+            return Mono.using(
+                    () -> new ArrayList<Lease>(),
+                    handles -> {
+                        leases.forEach(lease -> hold(lease, handles));
+                        return Mono.from(target.commitTransaction());
+                    },
+                    handles -> handles.forEach(Lease::close));
+        }
+
+        /** @throws LeaseLostException which makes the manager roll back */
+        private void hold(Lease lease, List<Lease> handles) {
+            try {
+                handles.add(lease.reenter());
+            } catch (IllegalStateException released) {
+                // Otherwise the method has released it, or has started a transaction that is meant to outlive it
+                if (LeaseContext.isCancelled(context)) {
+                    throw new CancellationException(
+                            "The transaction is rolled back, as its call was cancelled and has released the lock "
+                                    + lease.resource() + ".");
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,200 @@
+package io.coordination.r2dbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coordination.jdbc.MariaDb;
+import io.coordination.lock.LockNotAcquiredException;
+import io.r2dbc.spi.ConnectionFactories;
+import io.r2dbc.spi.ConnectionFactory;
+import io.r2dbc.spi.ConnectionFactoryOptions;
+import java.lang.reflect.Proxy;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.mariadb.jdbc.MariaDbDataSource;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.util.ClassUtils;
+import reactor.core.publisher.Mono;
+
+/** The locks find the database of an application that has only added the JDBC driver. */
+@Timeout(120)
+class AddressTests {
+
+    @EnableAutoConfiguration
+    static class Empty {}
+
+    @Test
+    void aPoolUrlWithCredentialsAndASchemaIsFollowed() {
+        Postgres database = Postgres.create("pooled");
+        database.jdbc().execute("create role teller login; create schema books authorization teller");
+
+        takeALock(Bank.at("r2dbc:pool:postgresql://teller:s%40cret@localhost:" + Postgres.port()
+                + "/pooled?schema=books&maxSize=3"));
+
+        assertThat(database.jdbc()
+                        .queryForList(
+                                "select schemaname || ' ' || tableowner from pg_tables where tablename = 'coordination_lock'",
+                                String.class))
+                .containsExactly("books teller");
+    }
+
+    @Test
+    void separatePropertiesAndASearchPathAreFollowed() {
+        Postgres database = Postgres.create("separate");
+        database.jdbc().execute("create schema books");
+
+        takeALock(Bank.at(
+                "r2dbc:postgresql://localhost:" + Postgres.port(),
+                "spring.r2dbc.name=separate",
+                "spring.r2dbc.username=postgres",
+                "spring.r2dbc.properties.options=search_path=books, public;work_mem=8MB"));
+
+        assertThat(database.has("books.coordination_lock")).isTrue();
+    }
+
+    @Test
+    void connectionDetailsOverrideTheProperties() {
+        Postgres database = Postgres.create("details");
+        Class<?> type =
+                bootClass("autoconfigure.r2dbc.R2dbcConnectionDetails", "r2dbc.autoconfigure.R2dbcConnectionDetails");
+        Object details = Proxy.newProxyInstance(
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, method, arguments) -> method.getDeclaringClass() == Object.class
+                        ? method.invoke(type, arguments)
+                        : ConnectionFactoryOptions.parse(database.r2dbcUrl()));
+
+        takeALock(withBean(Bank.at(database.r2dbcUrl() + "_missing"), type, details));
+
+        assertThat(database.has("coordination_lock")).isTrue();
+    }
+
+    @Test
+    void tlsIsVerifiedAsTheUrlDemands(@TempDir Path folder) throws Exception {
+        Postgres database = Postgres.create("secure");
+        Path certificate = ServerCertificate.install(database, folder);
+        String secure = database.r2dbcUrl().replace("r2dbc:", "r2dbcs:");
+
+        assertThatThrownBy(() -> takeALock(Bank.at(secure))).isInstanceOf(LockNotAcquiredException.class);
+        assertThat(database.has("coordination_lock")).isFalse();
+
+        takeALock(Bank.at(secure + "?sslRootCert=" + certificate));
+    }
+
+    @Test
+    void mariaDbIsFound() {
+        MariaDbDataSource server = MariaDb.start();
+        JdbcTemplate jdbc = new JdbcTemplate(server);
+        jdbc.execute("create database books");
+        int port = URI.create(server.getUrl().substring("jdbc:".length())).getPort();
+
+        takeALock(Bank.at("r2dbc:mariadb://root@localhost:" + port + "/books"));
+
+        assertThat(jdbc.queryForList("select lock_key from books.coordination_lock", String.class))
+                .contains("a");
+    }
+
+    @Test
+    void anEmbeddedDatabaseGetsItsTableByDefault() {
+        takeALock(Bank.with("coordination.jdbc.initialize-schema=embedded"));
+        takeALock(Bank.at("r2dbc:h2:mem:///bank", "coordination.jdbc.initialize-schema=embedded"));
+    }
+
+    @Test
+    void aMissingTableIsNamedWithItsScriptWhichTheApplicationMayRun() {
+        String url = Postgres.create("scripted").r2dbcUrl();
+        String never = "coordination.jdbc.initialize-schema=never";
+
+        assertThatThrownBy(Bank.at(url, never)::run)
+                .rootCause()
+                .hasMessageContaining("coordination_lock")
+                .hasMessageContaining(".sql");
+
+        takeALock(Bank.at(
+                url,
+                never,
+                "spring.sql.init.mode=always",
+                "spring.sql.init.schema-locations=classpath:io/coordination/jdbc/lock.sql"));
+    }
+
+    @Test
+    void anOptionWithoutTranslationIsRefusedAndTheAdviceWorks() {
+        Postgres database = Postgres.create("refused");
+        String url = database.r2dbcUrl() + "?sslSni=false";
+
+        assertThatThrownBy(Bank.at(url)::run)
+                .rootCause()
+                .hasMessageContaining("no translation: sslSni. Set spring.datasource.url")
+                .hasMessageNotContaining("secret");
+
+        takeALock(Bank.at(url, "spring.datasource.url=" + database.jdbcUrl(), "spring.datasource.username=postgres"));
+        assertThat(database.has("coordination_lock")).isTrue();
+    }
+
+    @Test
+    void aFactoryOfTheApplicationIsRefusedAndTheAdviceWorks() {
+        Postgres database = Postgres.create("custom");
+        ConnectionFactory own = ConnectionFactories.get(database.r2dbcUrl());
+        String[] advice = {"spring.datasource.url=" + database.jdbcUrl(), "spring.datasource.username=postgres"};
+
+        assertThatThrownBy(withBean(Bank.with(), ConnectionFactory.class, own)::run)
+                .rootCause()
+                .hasMessageContaining("does not tell its options. Set spring.datasource.url");
+        assertThatThrownBy(withBean(
+                        Bank.with(advice).properties("spring.datasource.hikari.schema=books"),
+                        ConnectionFactory.class,
+                        own)::run)
+                .rootCause()
+                .hasMessageContaining("would ignore spring.datasource.hikari.schema");
+
+        takeALock(withBean(Bank.with(advice), ConnectionFactory.class, own));
+    }
+
+    @Test
+    void aMissingDriverIsNamed() {
+        new ApplicationContextRunner()
+                .withClassLoader(new FilteredClassLoader(org.postgresql.Driver.class))
+                .withUserConfiguration(Empty.class)
+                .withPropertyValues(
+                        "coordination.store=jdbc",
+                        "spring.r2dbc.url=" + Postgres.create("driverless").r2dbcUrl())
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .hasMessageContaining("Add the dependency org.postgresql:postgresql."));
+    }
+
+    static void takeALock(SpringApplicationBuilder application) {
+        try (ConfigurableApplicationContext bank = application.run()) {
+            assertThat(bank.getBean(Accounts.class)
+                            .lockedAtOnce("a", Mono.just("held"))
+                            .block())
+                    .isEqualTo("held");
+        }
+    }
+
+    static <T> SpringApplicationBuilder withBean(SpringApplicationBuilder application, Class<T> type, Object bean) {
+        return application.initializers(
+                context -> ((GenericApplicationContext) context).registerBean(type, () -> type.cast(bean)));
+    }
+
+    /** A class that Spring Boot 3 and 4 have in different packages. */
+    static Class<?> bootClass(String... names) {
+        return Stream.of(names)
+                .map(name -> "org.springframework.boot." + name)
+                .filter(name -> ClassUtils.isPresent(name, null))
+                .findFirst()
+                .map(name -> ClassUtils.resolveClassName(name, null))
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,32 @@
+package io.coordination.r2dbc;
+
+import io.coordination.annotation.AtomicOperation;
+import io.coordination.annotation.CausalListener;
+import io.coordination.jdbc.JdbcFencingGuard;
+import io.coordination.state.SharedStates;
+
+/** Beans that use the features which work in JDBC transactions. */
+final class JdbcFeatures {
+
+    static final String DURABLE_TOPIC = "coordination.messages.topics.sales.publish=durable";
+
+    private JdbcFeatures() {}
+
+    record Guarded(JdbcFencingGuard guard) {}
+
+    record Shared(SharedStates states) {}
+
+    static class ExactlyOnce {
+
+        @CausalListener(topic = "news", name = "archive", exactlyOnce = true)
+        public void hear(String text) {}
+    }
+
+    static class Durable {
+
+        @AtomicOperation(name = "transfer", durable = true, rollback = "undo")
+        public void transfer(String id) {}
+
+        public void undo(String id) {}
+    }
+}

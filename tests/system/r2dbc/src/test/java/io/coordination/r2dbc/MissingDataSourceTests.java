@@ -1,0 +1,38 @@
+package io.coordination.r2dbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+/** Features that need a JDBC transaction stop the start. {@link WithStarterJdbcTests} follows the advice. */
+@ExtendWith(OutputCaptureExtension.class)
+class MissingDataSourceTests {
+
+    private static final String ADVICE = "a JdbcTransactionManager and a @Primary R2dbcTransactionManager as beans";
+    private static final String URL = Postgres.create("features").r2dbcUrl();
+
+    @ParameterizedTest
+    @ValueSource(
+            classes = {
+                JdbcFeatures.Guarded.class,
+                JdbcFeatures.Shared.class,
+                JdbcFeatures.ExactlyOnce.class,
+                JdbcFeatures.Durable.class
+            })
+    void aFeatureSaysWhichBeansItNeeds(Class<?> feature, CapturedOutput output) {
+        assertThatException().isThrownBy(Bank.at(URL).sources(feature)::run);
+        assertThat(output).contains(ADVICE);
+    }
+
+    @Test
+    void aDurableTopicSaysWhichBeansItNeeds(CapturedOutput output) {
+        assertThatException().isThrownBy(Bank.at(URL, JdbcFeatures.DURABLE_TOPIC)::run);
+        assertThat(output).contains(ADVICE);
+    }
+}

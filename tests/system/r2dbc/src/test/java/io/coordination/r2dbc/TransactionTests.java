@@ -1,0 +1,289 @@
+package io.coordination.r2dbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseLostException;
+import io.coordination.lock.LockNotAcquiredException;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.r2dbc.connection.R2dbcTransactionManager;
+import org.springframework.transaction.reactive.TransactionSynchronization;
+import org.springframework.transaction.reactive.TransactionSynchronizationManager;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.util.context.Context;
+
+/** The lock encloses a reactive transaction, however that begins. */
+@Timeout(60)
+class TransactionTests {
+
+    private static final Postgres DATABASE = Postgres.create("transactions");
+
+    private static ConfigurableApplicationContext bank;
+    private static Accounts accounts;
+    private static DistributedLockManager locks;
+
+    private final String id = UUID.randomUUID().toString();
+    private final Resource resource = Resource.of("account", id);
+
+    @BeforeAll
+    static void start() {
+        bank = Bank.at(DATABASE.r2dbcUrl()).run();
+        accounts = bank.getBean(Accounts.class);
+        locks = bank.getBean(DistributedLockManager.class);
+    }
+
+    @AfterAll
+    static void stop() {
+        bank.close();
+    }
+
+    @BeforeEach
+    void openAccount() {
+        DATABASE.open(id);
+    }
+
+    @AfterEach
+    void nothingRemains() {
+        await().until(this::isFree);
+        awaitEndOfTransactions();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"same method", "flux", "inner method", "operator", "operation", "outer", "outer operation"})
+    void aTransactionCommitsOnlyWhileTheLeaseIsHeld(String way) {
+        UnaryOperator<Mono<Void>> run = work -> switch (way) {
+            case "same method" -> accounts.lockedTransaction(id, work);
+            case "flux" -> accounts.lockedFluxTransaction(id, work).then();
+            case "inner method" -> accounts.locked(id, accounts.transaction(work));
+            case "operator" -> accounts.locked(id, operator().transactional(work));
+            case "operation" -> accounts.operationTransaction(id, work);
+            case "outer" -> accounts.transaction(accounts.locked(id, work).onErrorComplete());
+            default -> accounts.transaction(accounts.operation(id, work).onErrorComplete());
+        };
+        run.apply(accounts.addOne(id)).block();
+        assertThat(DATABASE.balance(id)).isEqualTo(1);
+
+        assertThatThrownBy(run.apply(accounts.addOne(id).then(loseLease()))::block)
+                .satisfiesAnyOf(
+                        failure -> assertThat(failure).isInstanceOf(LeaseLostException.class),
+                        failure -> assertThat(failure).hasCauseInstanceOf(LeaseLostException.class));
+        awaitEndOfTransactions();
+        assertThat(DATABASE.balance(id)).isEqualTo(1);
+    }
+
+    @Test
+    void aLeaseFromCodeIsCheckedIfTheContextHasIt() throws InterruptedException {
+        try (Lease lease = locks.acquire(resource)) {
+            Mono<Void> write = accounts.transaction(accounts.addOne(id).then(loseLease()))
+                    .contextWrite(Context.of(Lease.class, lease));
+
+            assertThatThrownBy(write::block).isInstanceOf(LeaseLostException.class);
+        }
+        assertThat(DATABASE.balance(id)).isZero();
+    }
+
+    @Test
+    void transactionsUnderOneLockStayApart() {
+        String other = id + "-other";
+        DATABASE.open(other);
+        CompletableFuture<Void> hasWritten = new CompletableFuture<>();
+        CompletableFuture<Void> hasCommitted = new CompletableFuture<>();
+        Mono<Void> failing = accounts.transaction(accounts.addOne(other)
+                .then(signal(hasWritten))
+                .then(Mono.fromFuture(hasCommitted))
+                .then(Mono.error(new IllegalStateException())));
+        Mono<Void> succeeding = Mono.fromFuture(hasWritten)
+                .then(accounts.transaction(accounts.addOne(id)))
+                .then(signal(hasCommitted));
+
+        accounts.locked(id, Mono.when(failing.onErrorComplete(), succeeding)).block();
+
+        assertThat(DATABASE.balance(id)).isEqualTo(1);
+        assertThat(DATABASE.balance(other)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOuterTransactionKeepsTheLockUntilItHasCompleted(boolean isOperation) {
+        Mono<Long> token = Mono.deferContextual(
+                context -> Mono.just(context.get(Lease.class).token().value()));
+        Mono<Long> first = isOperation ? accounts.operation(id, token) : accounts.locked(id, token);
+        Mono<Long> later = accounts.newTransaction(accounts.lockedAtOnce(id, token));
+
+        accounts.transaction(first.flatMap(taken -> Flux.concat(first, later, accounts.lockedAtOnce(id, token))
+                        .doOnNext(reentered -> assertThat(reentered).isEqualTo(taken))
+                        .then(Mono.fromRunnable(
+                                () -> assertThat(locks.status(resource)).isPresent()))))
+                .block();
+
+        assertThat(isFree()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void concurrentCallsInOneTransactionRunOneAfterAnother(boolean isOperation) {
+        Mono<Void> add =
+                isOperation ? accounts.operation(id, accounts.addOne(id)) : accounts.locked(id, accounts.addOne(id));
+
+        accounts.transaction(Flux.range(0, 50).flatMap(each -> add).then()).block();
+
+        assertThat(DATABASE.balance(id)).isEqualTo(50);
+    }
+
+    @Test
+    void aCallFindsTheLockBusyWhileAnotherOfItsTransactionRuns() {
+        CompletableFuture<Void> isInside = new CompletableFuture<>();
+        Mono<Void> holder = accounts.locked(id, signal(isInside).then(Mono.never()));
+        Mono<Void> second = Mono.fromFuture(isInside).then(accounts.lockedAtOnce(id, Mono.empty()));
+
+        assertThatThrownBy(accounts.transaction(Mono.when(holder, second))::block)
+                .isInstanceOf(LockNotAcquiredException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCancellationRollsBackAndReleases(boolean isOuter) {
+        CompletableFuture<Void> hasWritten = new CompletableFuture<>();
+        Mono<Void> write = accounts.addOne(id).then(signal(hasWritten));
+        Mono<Void> call = isOuter
+                ? accounts.transaction(accounts.locked(id, write).then(Mono.never()))
+                : accounts.lockedTransaction(id, write.then(Mono.never()));
+        Disposable subscription = call.subscribe();
+        hasWritten.join();
+
+        subscription.dispose();
+
+        awaitEndOfTransactions();
+        assertThat(DATABASE.balance(id)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCancellationJustBeforeTheCommitRollsBack(boolean isOperation) {
+        CompletableFuture<Void> isCommitting = new CompletableFuture<>();
+        CompletableFuture<Void> mayCommit = new CompletableFuture<>();
+        Mono<Void> work = TransactionSynchronizationManager.forCurrentTransaction()
+                .doOnNext(transaction -> transaction.registerSynchronization(new TransactionSynchronization() {
+                    @Override
+                    public Mono<Void> beforeCommit(boolean readOnly) {
+                        return signal(isCommitting).then(Mono.fromFuture(mayCommit));
+                    }
+                }))
+                .then(accounts.addOne(id));
+        Disposable subscription = (isOperation
+                        ? accounts.operationTransaction(id, work)
+                        : accounts.lockedTransaction(id, work))
+                .subscribe();
+        isCommitting.join();
+
+        subscription.dispose();
+        await().until(this::isFree);
+        mayCommit.complete(null);
+
+        awaitEndOfTransactions();
+        assertThat(DATABASE.balance(id)).isZero();
+    }
+
+    @Test
+    void aCancellationDuringTheCommitKeepsTheLockUntilItsEnd() throws Exception {
+        DATABASE.jdbc().execute("""
+                create function pause() returns trigger language plpgsql as
+                    'begin perform pg_advisory_xact_lock(1); return null; end';
+                create constraint trigger pause after update on account deferrable initially deferred
+                    for each row when (new.id = '%s') execute function pause()""".formatted(id));
+        try (Connection blocker = DATABASE.jdbc().getDataSource().getConnection()) {
+            blocker.createStatement().execute("select pg_advisory_lock(1)");
+            Disposable subscription =
+                    accounts.lockedTransaction(id, accounts.addOne(id)).subscribe();
+            await().until(() -> sessions("wait_event = 'advisory'") == 1);
+
+            subscription.dispose();
+
+            assertThat(isFree()).isFalse();
+        }
+        await().until(this::isFree);
+        assertThat(DATABASE.balance(id)).isEqualTo(1);
+    }
+
+    @Test
+    void aTransactionThatOutlivesItsMethodOnPurposeCommits() {
+        CompletableFuture<Void> hasBegun = new CompletableFuture<>();
+        CompletableFuture<Void> mayWrite = new CompletableFuture<>();
+        Mono<Void> detached = accounts.transaction(
+                signal(hasBegun).then(Mono.fromFuture(mayWrite)).then(accounts.addOne(id)));
+        accounts.locked(id, Mono.deferContextual(context -> {
+                    detached.contextWrite(context).subscribe();
+                    return Mono.fromFuture(hasBegun);
+                }))
+                .block();
+
+        mayWrite.complete(null);
+
+        await().until(() -> DATABASE.balance(id) == 1);
+    }
+
+    @Test
+    void theTokenInTheStatementRefusesAFormerHolder() {
+        accounts.setBalance(id, 5).block();
+        DATABASE.jdbc().update("update account set token = ? where id = ?", Long.MAX_VALUE, id);
+
+        assertThatThrownBy(accounts.setBalance(id, 6)::block).hasMessage("Stale token");
+        assertThat(DATABASE.balance(id)).isEqualTo(5);
+    }
+
+    private static TransactionalOperator operator() {
+        return TransactionalOperator.create(bank.getBean(R2dbcTransactionManager.class));
+    }
+
+    private Mono<Void> loseLease() {
+        return Mono.fromRunnable(() -> locks.revoke(resource).orElseThrow());
+    }
+
+    private static Mono<Void> signal(CompletableFuture<Void> reached) {
+        return Mono.fromRunnable(() -> reached.complete(null));
+    }
+
+    private boolean isFree() {
+        try {
+            Optional<Lease> lease =
+                    locks.tryAcquire(resource, LockOptions.defaults().withWaitAtMost(Duration.ZERO));
+            lease.ifPresent(Lease::closeAndWait);
+            return lease.isPresent();
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static void awaitEndOfTransactions() {
+        await().until(() -> sessions("application_name = 'r2dbc-postgresql' and state <> 'idle'") == 0);
+    }
+
+    private static int sessions(String condition) {
+        return DATABASE.jdbc()
+                .queryForObject(
+                        "select count(*) from pg_stat_activity where datname = current_database() and " + condition,
+                        Integer.class);
+    }
+}
