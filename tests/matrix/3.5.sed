@@ -1,7 +1,7 @@
 # Adapts a copy of the POMs and the tests to Spring Boot 3.5. scripts/matrix runs it with sed -zE, so a pattern may span lines.
 
 # Modules that Spring Boot 4 split off or renamed
-s#<dependency>\s*<groupId>[^<]*</groupId>\s*<artifactId>spring-boot-(jdbc|transaction|health|micrometer-metrics|resttestclient|starter-webmvc-test)</artifactId>\s*<[^<]*<[^<]*</dependency>##g
+s#<dependency>\s*<groupId>[^<]*</groupId>\s*<artifactId>spring-boot-(jdbc|r2dbc|transaction|health|micrometer-metrics|resttestclient|starter-webmvc-test)</artifactId>\s*<[^<]*<[^<]*</dependency>##g
 s#spring-boot-starter-webmvc<#spring-boot-starter-web<#
 s#,\s*"spring-boot-(health|http|jackson|jdbc|micrometer|servlet|sql|tomcat|transaction|validation|web)"##g
 

@@ -18,7 +18,12 @@ import reactor.util.context.Context
 
 /** The locks of one coroutine. They are released when its work has ended, also after a cancellation. */
 internal class CoroutineLease
-private constructor(private val pending: SubscriptionLease, private val lease: Lease, private val wanted: LockSet, private val context: Context) {
+private constructor(
+    private val pending: SubscriptionLease,
+    private val lease: Lease,
+    private val wanted: LockSet,
+    private val context: Context,
+) {
 
     suspend fun <T> hold(work: suspend (Context) -> T): T =
         try {
