@@ -1,9 +1,10 @@
 # Adapts a copy of the POMs and the tests to Spring Boot 3.5. scripts/matrix runs it with sed -zE, so a pattern may span lines.
 
 # Modules that Spring Boot 4 split off or renamed
-s#<dependency>\s*<groupId>[^<]*</groupId>\s*<artifactId>spring-boot-(jdbc|r2dbc|transaction|health|micrometer-metrics|resttestclient|starter-webmvc-test)</artifactId>\s*<[^<]*<[^<]*</dependency>##g
+s#<dependency>\s*<groupId>[^<]*</groupId>\s*<artifactId>spring-boot-(jdbc|transaction|health|micrometer-metrics|resttestclient|starter-webmvc-test)</artifactId>\s*<[^<]*<[^<]*</dependency>##g
 s#spring-boot-starter-webmvc<#spring-boot-starter-web<#
-s#,\s*"spring-boot-(health|http|jackson|jdbc|micrometer|servlet|sql|tomcat|transaction|validation|web)"##g
+s#org.springframework.boot(</groupId>\s*<artifactId>)spring-boot-r2dbc#org.springframework\1spring-r2dbc#
+s#,\s*"spring-boot-(health|http|jackson|jdbc|micrometer|r2dbc|servlet|sql|tomcat|transaction|validation|web)"##g
 
 # The versions that go with it. @ParameterizedClass needs JUnit 5.13.
 s#(<shedlock.version>)[^<]*#\16.10.0#

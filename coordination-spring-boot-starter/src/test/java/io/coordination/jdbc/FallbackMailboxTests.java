@@ -151,7 +151,8 @@ class FallbackMailboxTests {
 
         assertThat(output)
                 .containsOnlyOnce("Messages reach only instances with a direct link")
-                .containsPattern("WARN.*PgBouncer.*" + table.name() + ".*mailbox.sql.*initialize-schema");
+                .containsPattern(
+                        "WARN.*PgBouncer.*" + table.name() + ".*R__coordination_tables.sql.*initialize-schema");
         createTable();
         copy.send(copy, "later");
         assertThat(copy.polled()).containsExactly("later");

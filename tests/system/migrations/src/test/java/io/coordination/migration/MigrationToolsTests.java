@@ -103,7 +103,7 @@ class MigrationToolsTests {
     /** These beans hide some failures, so a use before the migration need not show. */
     private static List<String> beansWithTables(ConfigurableListableBeanFactory beans) {
         Pattern types = Pattern.compile(
-                "io\\.coordination\\.(jdbc\\.\\w+|.*\\.(TableInitializer|LockConnections|JdbcWakeUps|NodeIdClaim|FallbackJobStore))");
+                "io\\.coordination\\.(jdbc\\.\\w+|.*\\.(TableInitializerBean|LockConnections|JdbcWakeUps|NodeIdClaim|FallbackJobStore))");
         return Stream.of(beans.getSingletonNames())
                 .filter(name ->
                         types.matcher(beans.getBean(name).getClass().getName()).matches())
