@@ -31,8 +31,8 @@ import org.springframework.core.annotation.AliasFor;
  *
  * <p>Return types: the lock is held until a {@code CompletionStage}, {@code CompletableFuture}, {@code Mono} or {@code
  * Flux} has completed or was cancelled, and for all others until the method returns. {@code Mono} and {@code Flux} acquire
- * on each subscription, without blocking; all others block the calling thread while they wait. A reactive transaction is
- * not checked before its commit; {@link OnLost#INTERRUPT} cancels it.
+ * on each subscription, without blocking; all others block the calling thread while they wait. An R2DBC transaction is
+ * checked before its commit. Other reactive transactions inside the lock are not; {@link OnLost#INTERRUPT} cancels them.
  *
  * <p>Kotlin: a suspending function, and each collection of a {@code Flow}, waits without a thread, and holds the lock until it has ended. The lease
  * follows the coroutine across threads.
