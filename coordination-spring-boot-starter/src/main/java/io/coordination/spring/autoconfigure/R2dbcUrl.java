@@ -153,7 +153,7 @@ final class R2dbcUrl {
             throw untranslatable("the H2 database is neither in memory nor in a file");
         }
         String options = Objects.requireNonNullElse(take("options"), "");
-        if (protocol.equals("mem") && !options.toUpperCase(Locale.ROOT).contains("DB_CLOSE_DELAY")) {
+        if ("mem".equals(protocol) && !options.toUpperCase(Locale.ROOT).contains("DB_CLOSE_DELAY")) {
             // H2 would drop the tables with the connection that has created them
             properties.put("DB_CLOSE_DELAY", "-1");
         }
