@@ -258,7 +258,7 @@ class TransactionTests {
     }
 
     private Mono<Void> loseLease() {
-        return Mono.fromRunnable(() -> locks.revoke(resource).orElseThrow());
+        return Mono.fromRunnable(() -> assertThat(locks.revoke(resource)).isPresent());
     }
 
     private static Mono<Void> signal(CompletableFuture<Void> reached) {
