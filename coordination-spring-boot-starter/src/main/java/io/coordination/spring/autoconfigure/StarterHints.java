@@ -24,6 +24,7 @@ final class StarterHints implements RuntimeHintsRegistrar {
             "jakarta.persistence.FindOption",
             "kotlin.reflect.full.KCallables",
             "kotlinx.coroutines.reactor.MonoKt",
+            "io.r2dbc.spi.Connection",
             "net.javacrumbs.shedlock.core.LockProvider",
             "org.hibernate.Session",
             "org.postgresql.PGConnection",
