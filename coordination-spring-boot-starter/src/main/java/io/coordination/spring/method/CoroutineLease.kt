@@ -25,18 +25,24 @@ private constructor(
     private val context: Context,
 ) {
 
-    suspend fun <T> hold(work: suspend (Context) -> T): T =
+    suspend fun <T> hold(work: suspend (Context) -> T): T {
+        val inside = LeaseContext.with(context, lease)
         try {
-            reportingLoss(lease) {
+            return reportingLoss(lease) {
                 if (wanted.interruptsWhenLost()) {
                     val scope = currentCoroutineContext().job
                     lease.onLost { scope.cancel() }
                 }
-                work(LeaseContext.with(context, lease))
+                work(inside)
             }
+        } catch (cancelled: CancellationException) {
+            // The transaction of a Flow may still be on its way to the commit
+            LeaseContext.cancel(inside)
+            throw cancelled
         } finally {
             withContext(NonCancellable) { pending.release().awaitSingleOrNull() }
         }
+    }
 
     companion object {
 
