@@ -20,13 +20,13 @@ import org.springframework.util.StringUtils;
 record FeatureTables(String name, String nameInScript, List<String> suffixes) {
 
     /** Spring's exception for such a statement. Its message, and that of its {@link SQLException}, is the explanation. */
-    private static final class ExplainedException extends BadSqlGrammarException {
+    private static final class BadTableException extends BadSqlGrammarException {
 
         private static final long serialVersionUID = 1L;
 
         final String reason;
 
-        ExplainedException(String reason, String sql, SQLException cause) {
+        BadTableException(String reason, String sql, SQLException cause) {
             super("", sql, explained(reason, cause));
             this.reason = reason;
         }
@@ -70,11 +70,11 @@ record FeatureTables(String name, String nameInScript, List<String> suffixes) {
             return statements.get();
         } catch (DataAccessException failure) {
             SQLException cause = SqlErrors.cause(failure);
-            if (cause == null || failure instanceof ExplainedException || !SqlErrors.isTableUnusable(failure)) {
+            if (cause == null || failure instanceof BadTableException || !SqlErrors.isTableUnusable(failure)) {
                 throw failure;
             }
             String sql = failure instanceof BadSqlGrammarException bad ? String.valueOf(bad.getSql()) : "";
-            throw new ExplainedException(reason(cause, new TableScript(connection, name, nameInScript)), sql, cause);
+            throw new BadTableException(reason(cause, new TableScript(connection, name, nameInScript)), sql, cause);
         }
     }
 
@@ -88,7 +88,7 @@ record FeatureTables(String name, String nameInScript, List<String> suffixes) {
             return failure;
         }
         // Without an explanation, the server has refused the connection: for example, it has no such database
-        String reason = failure instanceof ExplainedException explained
+        String reason = failure instanceof BadTableException explained
                 ? explained.reason
                 : "the table " + name + " cannot be reached (" + firstLine(failure.getMostSpecificCause())
                         + "). Check the database and the user of the DataSource.";

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
@@ -223,7 +222,7 @@ class DurableListenersOverHttpTests {
     void aFailureOfTheDatabaseIsReportedWithoutItsMessageIfDataIsHidden() throws Exception {
         startWeb("--coordination.page.hide-data=true", "--management.endpoint.deadletters.access=unrestricted");
         web.getBean(JdbcTemplate.class).execute("alter table coordination_outbox_dead_letter drop column payload");
-        String failure = "The database call has failed: " + BadSqlGrammarException.class.getName();
+        String failure = "The database call has failed: io.coordination.jdbc.FeatureTables$BadTableException";
 
         eventually(() -> {
             assertThat(get("coordination").at("/durable/problem").asString()).isEqualTo(failure);
