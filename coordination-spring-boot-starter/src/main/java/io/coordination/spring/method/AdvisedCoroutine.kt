@@ -69,8 +69,10 @@ internal class AdvisedCoroutine private constructor() :
         suspend fun call(context: Context, start: (Continuation<Any?>) -> Any?): Any? {
             val caller = currentCoroutineContext().apply { ensureActive() }
             val advised = AdvisedCoroutine()
-            val result = start(Continuation(caller + context.toElements() + advised) {})
-            return if (result is Mono<*>) advised.await(result, context) else result
+            return context.withElements { elements ->
+                val result = start(Continuation(caller + elements + advised) {})
+                if (result is Mono<*>) advised.await(result, context) else result
+            }
         }
     }
 }

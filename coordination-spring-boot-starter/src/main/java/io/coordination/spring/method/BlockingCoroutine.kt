@@ -43,7 +43,7 @@ internal object BlockingCoroutine {
                     CompletableFuture<Unit>().also { future ->
                         coroutineContext.job.invokeOnCompletion { future.complete(Unit) }
                     }
-                call(bean, method, arguments, context)
+                context.withElements { elements -> withContext(elements) { call(bean, method, arguments, context) } }
             }
         } finally {
             // After an interrupt, runBlocking does not wait for the cancelled coroutine
@@ -52,17 +52,15 @@ internal object BlockingCoroutine {
     }
 
     private suspend fun call(bean: Any?, method: Method, arguments: Array<Any?>, context: Context) {
-        withContext(context.toElements()) {
-            val result =
-                if (Signatures.isSuspending(method)) {
-                    AdvisedCoroutine.call(context) { ProxyMethod.call(bean, method, arguments + it) }
-                } else {
-                    ProxyMethod.call(bean, method, arguments)
-                }
-            when (result) {
-                is Flow<*> -> result.collect()
-                is Publisher<*> -> result.asFlow().collect()
+        val result =
+            if (Signatures.isSuspending(method)) {
+                AdvisedCoroutine.call(context) { ProxyMethod.call(bean, method, arguments + it) }
+            } else {
+                ProxyMethod.call(bean, method, arguments)
             }
+        when (result) {
+            is Flow<*> -> result.collect()
+            is Publisher<*> -> result.asFlow().collect()
         }
     }
 }

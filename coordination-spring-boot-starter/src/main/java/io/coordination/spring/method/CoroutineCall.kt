@@ -2,6 +2,7 @@ package io.coordination.spring.method
 
 import java.lang.reflect.Method
 import kotlin.coroutines.Continuation
+import kotlin.coroutines.CoroutineContext
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.CoroutineStart
 import kotlinx.coroutines.channels.Channel
@@ -70,20 +71,23 @@ internal object CoroutineCall {
         call: MethodInvocation,
         source: (Context) -> Flow<Any?>,
     ): Flow<Any?> = flow {
-        CoroutineAdvice(annotated, call) { inside -> emitAllFrom(inside, source) }.run()
+        CoroutineAdvice(annotated, call) { inside ->
+                inside.withElements { elements -> emitAllFrom(elements) { source(inside) } }
+            }
+            .run()
     }
 
     /**
      * Runs the source in a coroutine of its own, which waits until each value is consumed. With `flowOn`, the source
      * would lose its thread's leases whenever the collector suspends.
      */
-    private suspend fun FlowCollector<Any?>.emitAllFrom(inside: Context, source: (Context) -> Flow<Any?>) =
+    private suspend fun FlowCollector<Any?>.emitAllFrom(elements: CoroutineContext, source: () -> Flow<Any?>) =
         coroutineScope {
             val values = Channel<Any?>()
             val consumed = Channel<Unit>(1)
             val producer =
-                launch(inside.toElements()) {
-                    source(inside).collect {
+                launch(elements) {
+                    source().collect {
                         values.send(it)
                         consumed.receive()
                     }

@@ -62,7 +62,7 @@ private constructor(
         /** The work of `withLock`. */
         suspend fun <T> run(locks: DistributedLockManager, wanted: LockSet, body: suspend (Lease) -> T): T =
             acquire(locks, wanted, reactorContext()).hold { inside ->
-                withContext(inside.toElements()) { body(inside.get(Lease::class.java)) }
+                inside.withElements { elements -> withContext(elements) { body(inside.get(Lease::class.java)) } }
             }
     }
 }

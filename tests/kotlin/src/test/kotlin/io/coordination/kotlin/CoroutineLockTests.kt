@@ -55,6 +55,8 @@ class CoroutineLockTests {
 
     @Service
     class Shop {
+        suspend fun throughProxy(body: suspend () -> Any): Any = body()
+
         @WithLock(name = "seat", key = "#seat", waitAtMost = "80s")
         suspend fun sell(seat: String, body: suspend () -> Any): Any = body()
 
@@ -268,7 +270,7 @@ class CoroutineLockTests {
     @EnumSource
     fun cancellationReleasesTheLockAfterTheCleanUp(form: Form) = test {
         val work = SlowCleanUp()
-        val holder = launch { form.locked { work.work() } }
+        val holder = launch { form.locked { shop.throughProxy { work.work() } } }
         work.begun.await()
 
         holder.cancel()
