@@ -33,7 +33,6 @@ import org.springframework.core.type.AnnotationMetadata;
 /** The health of coordination. */
 @AutoConfiguration(after = CoordinationAutoConfiguration.class)
 @ConditionalOnBean(DistributedLockManager.class)
-@ConditionalOnMissingBean(name = CoordinationHealthAutoConfiguration.BEAN)
 public final class CoordinationHealthAutoConfiguration {
 
     static final String BEAN = "coordinationHealthIndicator";
@@ -54,7 +53,8 @@ public final class CoordinationHealthAutoConfiguration {
     @ConditionalOnEnabledHealthIndicator("coordination")
     static final class Boot4 {
 
-        @Bean(BEAN)
+        @Bean
+        @ConditionalOnMissingBean(name = BEAN)
         CoordinationHealthIndicator coordinationHealthIndicator(BeanFactory beans) {
             return new CoordinationHealthIndicator(check(beans));
         }
@@ -63,10 +63,11 @@ public final class CoordinationHealthAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = Boot3HealthIndicator.TYPE)
     @Conditional(Boot3.OnEnabled.class)
+    @ConditionalOnMissingBean(name = BEAN)
     @Import(Boot3.BeanType.class)
     static final class Boot3 {
 
-        @Bean(BEAN)
+        @Bean
         Object coordinationHealthIndicator(BeanFactory beans) {
             return Boot3HealthIndicator.of(check(beans));
         }
