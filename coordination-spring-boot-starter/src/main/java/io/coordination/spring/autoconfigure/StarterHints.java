@@ -39,6 +39,8 @@ final class StarterHints implements RuntimeHintsRegistrar {
 
     @Override
     public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+        // In Spring 6, the second pattern needs a folder
+        hints.resources().registerPattern("io/coordination/jdbc/*.sql");
         hints.resources().registerPattern("io/coordination/jdbc/**/*.sql");
         hints.resources().registerPattern("io/coordination/jdbc/liquibase.yaml");
         hints.resources().registerPattern("io/coordination/redis/*.lua");

@@ -48,8 +48,9 @@ internal class AdvisedCoroutine private constructor() :
     }
 
     private suspend fun await(result: Mono<*>, context: Context): Any? {
-        val subscription =
-            result.subscribe({ end.complete(it) }, { end.completeExceptionally(it) }, { end.complete(null) }, context)
+        // Reactor would log an error that arrives after the disposal, as after the rollback of a transaction
+        val values = result.doOnError { end.completeExceptionally(it) }.onErrorComplete()
+        val subscription = values.subscribe({ end.complete(it) }, null, { end.complete(null) }, context)
         try {
             end.join()
         } catch (cancelled: CancellationException) {
