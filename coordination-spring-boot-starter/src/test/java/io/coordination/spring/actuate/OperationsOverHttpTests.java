@@ -33,6 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
             "coordination.store=local",
             "coordination.operations.cancel-grace=0",
             "management.endpoints.web.exposure.include=coordination,health,metrics",
+            "management.metrics.observations.include-active-long-task-timer=true",
             "management.endpoint.health.show-details=always"
         })
 class OperationsOverHttpTests {
