@@ -77,10 +77,12 @@ class ObservedOperationsTests {
 
     @Test
     void theOneThatGaveAnOperationIsItsParentOnAnotherThread() {
+        // First, because a registry without a handler starts no real observation
+        AtomicOperationExecutor operations = operations();
         Observation request = Observation.start("request", observations);
         try (Observation.Scope scope = request.openScope()) {
             assertThat(scope).isNotNull();
-            operations()
+            operations
                     .submit(Operation.of("ship", context -> "shipped"))
                     .result()
                     .join();
