@@ -13,12 +13,12 @@ enum NamedSection {
     @SuppressWarnings("ImmutableEnumChecker") // it only caches its text and hash
     private final ConfigurationPropertyName prefix;
 
-    private final String what;
+    private final String keyDescription;
     private final String separator;
 
-    NamedSection(String prefix, String what, String separator) {
+    NamedSection(String prefix, String keyDescription, String separator) {
         this.prefix = ConfigurationPropertyName.of(prefix);
-        this.what = what;
+        this.keyDescription = keyDescription;
         this.separator = separator;
     }
 
@@ -26,9 +26,9 @@ enum NamedSection {
         return prefix;
     }
 
-    /** What a key is, to begin a sentence. */
-    String what() {
-        return what;
+    /** Names the kind of key at the beginning of an error message, such as "A lock name". */
+    String keyDescription() {
+        return keyDescription;
     }
 
     /** Joins the words of a key that only an environment variable spells. */

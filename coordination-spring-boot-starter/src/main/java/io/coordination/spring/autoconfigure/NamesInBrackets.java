@@ -49,7 +49,7 @@ final class NamesInBrackets {
             int end = following > 0 && name.contains(".") ? name.lastIndexOf('.') : name.length();
             problems.put(
                     read,
-                    "No setting is read from it. " + section.what()
+                    "No setting is read from it. " + section.keyDescription()
                             + " with other characters than letters, digits, - and _ is written in brackets, in YAML with quotes: "
                             + prefix + ".\"[" + name.substring(0, end) + "]\"" + name.substring(end) + ".");
         }
