@@ -32,7 +32,7 @@
         <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-        <!-- Side by side, where tests use one thread each and share nothing that is slow to start -->
+        <!-- Parallel forks, for single-threaded tests without expensive shared setup -->
         <test.processes>1</test.processes>
         <!-- The logs of tests are in target/surefire-reports -->
         <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -46,7 +46,7 @@
         <!-- Public in 0.1 by oversight, and not promised. No other type is ever added here. -->
         <internal.types>io.coordination.peer.Envelope;io.coordination.peer.PeerMessage;io.coordination.peer.PeerWire;io.coordination.runtime.BriefSpin;io.coordination.runtime.InterruptibleThread;io.coordination.runtime.Observers;io.coordination.runtime.RunningBody;io.coordination.runtime.SecureNonces;io.coordination.runtime.Stepper</internal.types>
 
-        <!-- Within a type that is not public in a release, so that no program can name them -->
+        <!-- Nested in types that are not public in a release, so no program can refer to them -->
         <hidden.types>io.coordination.causal.SyncMessage$*;io.coordination.election.ElectionMessage$*;io.coordination.lock.Effect$*;io.coordination.operation.Admission$*;io.coordination.operation.Help$*;io.coordination.operation.Nesting$*;io.coordination.operation.Step$*;io.coordination.operation.Unblocking$*;io.coordination.operation.Wait$*;io.coordination.operation.Work$*;io.coordination.spring.method.RollbackEnd$*;io.coordination.spring.method.SubscriptionLease$*;io.coordination.state.Keeper$*;io.coordination.stomp.Conversation$*</hidden.types>
 
         <maven.compiler.parameters>true</maven.compiler.parameters>
@@ -72,11 +72,11 @@
         <lincheck.version>3.7</lincheck.version>
         <spotbugs-annotations.version>4.0.2</spotbugs-annotations.version>
         <jmh.version>1.37</jmh.version>
-        <!-- Peers in benchmarks -->
+        <!-- Compared in benchmarks -->
         <lock4j.version>2.2.7</lock4j.version>
         <shedlock.version>7.2.1</shedlock.version>
         <selenium.version>4.49.0</selenium.version>
-        <!-- STOMP for JavaScript, and the WebSocket that Node lacks before 22: a client that knows nothing of this library -->
+        <!-- STOMP for JavaScript, and the WebSocket that Node lacks before 22: an independent client -->
         <stompjs.version>7.2.1</stompjs.version>
         <ws.version>8.18.3</ws.version>
         <tls-channel.version>0.10.1</tls-channel.version>
@@ -317,7 +317,7 @@
                             <id>default-compile</id>
                             <configuration>
                                 <compilerArgs combine.children="append">
-                                    <!-- Else each text that is put together at the start of an application has a method linked for it -->
+                                    <!-- Avoids linking a method handle for each string concatenation at startup -->
                                     <arg>-XDstringConcat=inline</arg>
                                 </compilerArgs>
                             </configuration>
@@ -388,7 +388,7 @@
                                 <exclude>io.coordination.annotation.AtomicOperation#formerNames()</exclude>
                                 <exclude>io.coordination.annotation.CausalListener#oncePerApplication()</exclude>
                                 <exclude>io.coordination.annotation.CausalListener#key()</exclude>
-                                <!-- Of no use without an internal type -->
+                                <!-- Unusable without an internal type -->
                                 <exclude>io.coordination.peer.PeerLeaseStore#receive(io.coordination.peer.Envelope)</exclude>
                                 <exclude>io.coordination.peer.PeerLeaseStoreBuilder#PeerLeaseStoreBuilder(io.coordination.ProcessId,io.coordination.peer.PeerGroup,io.coordination.time.TimeSource,io.coordination.time.Scheduler,java.util.function.Consumer)</exclude>
                             </excludes>
@@ -592,7 +592,7 @@
             </properties>
         </profile>
         <profile>
-            <!-- What published modules have besides their jars: scripts/release-check -->
+            <!-- Additional artifacts of published modules: scripts/release-check -->
             <id>release</id>
             <build>
                 <plugins>
@@ -619,7 +619,7 @@
                             <failOnWarnings>true</failOnWarnings>
                             <quiet>true</quiet>
                             <notimestamp>true</notimestamp>
-                            <!-- Builds without a network are the same as others -->
+                            <!-- Keeps offline builds identical to online builds -->
                             <detectJavaApiLink>false</detectJavaApiLink>
                         </configuration>
                         <executions>

@@ -12,7 +12,7 @@
     <artifactId>benchmarks</artifactId>
 
     <name>Coordination: benchmarks</name>
-    <description>What locks, annotations, operations and vector clocks cost, beside their peers and the limit of the machine</description>
+    <description>Benchmarks of locks, annotations, operations and vector clocks, compared with other libraries and the limit of the machine</description>
 
     <licenses>
         <license>
@@ -34,13 +34,13 @@
         <resilience4j.version>2.4.0</resilience4j.version>
         <maven.deploy.skip>true</maven.deploy.skip>
         <maven.install.skip>true</maven.install.skip>
-        <!-- What JMH generates is not marked as generated -->
+        <!-- JMH sources are not marked as generated -->
         <error-prone.main>-Xep:NullAway:ERROR -XepExcludedPaths:.*/generated-sources/.*</error-prone.main>
     </properties>
 
     <dependencyManagement>
         <dependencies>
-            <!-- Peers bring several -->
+            <!-- The compared libraries bring several -->
             <dependency>
                 <groupId>commons-io</groupId>
                 <artifactId>commons-io</artifactId>
@@ -79,7 +79,7 @@
             <groupId>org.jspecify</groupId>
             <artifactId>jspecify</artifactId>
         </dependency>
-        <!-- Peers -->
+        <!-- Compared libraries -->
         <dependency>
             <groupId>org.springframework.integration</groupId>
             <artifactId>spring-integration-core</artifactId>
@@ -97,7 +97,7 @@
         <dependency>
             <groupId>net.javacrumbs.shedlock</groupId>
             <artifactId>shedlock-provider-redis-spring</artifactId>
-            <!-- The nearest version to that of the other modules; it runs on their core -->
+            <!-- The version closest to that of the other modules, whose core it uses -->
             <version>7.2.0</version>
             <exclusions>
                 <exclusion>
@@ -111,7 +111,7 @@
             <artifactId>lock4j-core</artifactId>
             <version>${lock4j.version}</version>
         </dependency>
-        <!-- Peers of the executor of operations -->
+        <!-- Compared with the operation executor -->
         <dependency>
             <groupId>io.github.resilience4j</groupId>
             <artifactId>resilience4j-bulkhead</artifactId>
@@ -137,7 +137,7 @@
             <artifactId>failsafe</artifactId>
             <version>${failsafe.version}</version>
         </dependency>
-        <!-- Peers of durable listeners -->
+        <!-- Compared with durable listeners -->
         <dependency>
             <groupId>org.springframework.modulith</groupId>
             <artifactId>spring-modulith-events-api</artifactId>
@@ -163,7 +163,7 @@
             <artifactId>db-scheduler</artifactId>
             <version>${db-scheduler.version}</version>
         </dependency>
-        <!-- Peer of durable operations, as is db-scheduler -->
+        <!-- Compared with durable operations, like db-scheduler -->
         <dependency>
             <groupId>dev.dbos</groupId>
             <artifactId>transact</artifactId>
@@ -176,13 +176,13 @@
                 </exclusion>
             </exclusions>
         </dependency>
-        <!-- Peer of the vector clock -->
+        <!-- Compared with the vector clock -->
         <dependency>
             <groupId>org.apache.pekko</groupId>
             <artifactId>pekko-cluster_2.13</artifactId>
             <version>${pekko.version}</version>
             <exclusions>
-                <!-- Its clock needs the library of Scala and nothing else -->
+                <!-- Its clock only needs the Scala library -->
                 <exclusion>
                     <groupId>org.apache.pekko</groupId>
                     <artifactId>*</artifactId>
@@ -194,13 +194,13 @@
             <groupId>org.apache.tomcat.embed</groupId>
             <artifactId>tomcat-embed-websocket</artifactId>
         </dependency>
-        <!-- Peers between instances, and what they run on: ZooKeeper, a Redis that is started from a jar, Hazelcast -->
+        <!-- Compared with locks among voters, with their servers: ZooKeeper, embedded Redis, Hazelcast -->
         <dependency>
             <groupId>org.apache.curator</groupId>
             <artifactId>curator-recipes</artifactId>
             <version>${curator.version}</version>
             <exclusions>
-                <!-- Native code that is not used: servers and clients speak through the JDK's channels -->
+                <!-- Unused native code: servers and clients use the JDK's channels -->
                 <exclusion>
                     <groupId>io.netty</groupId>
                     <artifactId>netty-transport-native-epoll</artifactId>
@@ -217,12 +217,12 @@
                     <groupId>org.junit.jupiter</groupId>
                     <artifactId>junit-jupiter-api</artifactId>
                 </exclusion>
-                <!-- Native code that is not used: servers and clients speak through the JDK's channels -->
+                <!-- Unused native code: servers and clients use the JDK's channels -->
                 <exclusion>
                     <groupId>io.netty</groupId>
                     <artifactId>netty-transport-native-epoll</artifactId>
                 </exclusion>
-                <!-- In another version than that of embedded-redis; annotations only -->
+                <!-- Conflicts with the version of embedded-redis; annotations only -->
                 <exclusion>
                     <groupId>com.google.errorprone</groupId>
                     <artifactId>error_prone_annotations</artifactId>
@@ -264,7 +264,7 @@
             <groupId>org.postgresql</groupId>
             <artifactId>postgresql</artifactId>
             <exclusions>
-                <!-- In another version than that of Guava; annotations only -->
+                <!-- Conflicts with the version of Guava; annotations only -->
                 <exclusion>
                     <groupId>org.checkerframework</groupId>
                     <artifactId>checker-qual</artifactId>

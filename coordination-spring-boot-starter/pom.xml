@@ -51,7 +51,7 @@
             <artifactId>spring-messaging</artifactId>
         </dependency>
         <dependency>
-            <!-- TLS over sockets that do not block, which the JDK leaves to its users -->
+            <!-- TLS over non-blocking sockets, for which the JDK only offers SSLEngine -->
             <groupId>com.github.marianobarrios</groupId>
             <artifactId>tls-channel</artifactId>
             <version>${tls-channel.version}</version>
@@ -62,7 +62,7 @@
             <optional>true</optional>
         </dependency>
         <dependency>
-            <!-- To ask how many connections a pool has -->
+            <!-- To read the size of a connection pool -->
             <groupId>com.zaxxer</groupId>
             <artifactId>HikariCP</artifactId>
             <optional>true</optional>
@@ -74,7 +74,7 @@
             <optional>true</optional>
         </dependency>
         <dependency>
-            <!-- Annotations that the compiler meets in the driver of PostgreSQL -->
+            <!-- Annotations used by the PostgreSQL driver, which the compiler must resolve -->
             <groupId>org.checkerframework</groupId>
             <artifactId>checker-qual</artifactId>
             <version>${checker-qual.version}</version>
@@ -154,7 +154,7 @@
             <optional>true</optional>
         </dependency>
         <dependency>
-            <!-- Annotations only: nothing is missing at run time where it is not there -->
+            <!-- Annotations only; not needed at runtime -->
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-annotations</artifactId>
             <optional>true</optional>
@@ -220,7 +220,7 @@
             <scope>test</scope>
         </dependency>
         <dependency>
-            <!-- Transactions of JTA -->
+            <!-- JTA transactions -->
             <groupId>com.atomikos</groupId>
             <artifactId>transactions-jta</artifactId>
             <version>${atomikos.version}</version>
@@ -471,7 +471,7 @@
                         <artifactId>maven-surefire-plugin</artifactId>
                         <executions>
                             <execution>
-                                <!-- Spring proxies methods in one way without AspectJ and in another with it: both have to work -->
+                                <!-- Spring creates proxies differently with AspectJ, so both variants are tested -->
                                 <id>with-aspectj</id>
                                 <goals>
                                     <goal>test</goal>

@@ -1,2 +1,2 @@
--- For each lock: ticket, thread, microseconds of the lease. Answers as take.lua says.
+-- Arguments for each lock: ticket, thread, lease in microseconds. take.lua describes the result.
 return each(3, take)

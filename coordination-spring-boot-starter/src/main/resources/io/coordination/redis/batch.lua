@@ -1,17 +1,18 @@
--- Goes before the scripts that take a batch. KEYS: locks. ARGV: the channel of wake-ups, then the same number of arguments for each lock.
+-- Prepended to the scripts that process a batch.
+-- KEYS: locks. ARGV: the wake-up channel, then the same number of arguments for each lock.
 local time = redis.call('TIME')
 local now = time[1] * 1000000 + time[2]
 
 local function text(number) return string.format('%d', number) end
 
--- A lock is kept for a day after its end, so that tokens go on from it
+-- A lock is kept for a day after its lease ends, so that the next token continues from its token
 local function millisToKeep(ends) return text(math.max(0, ends - now) / 1000 + 86400000) end
 
 local function process(ticket) return string.match(ticket, '^(.*)@') or '' end
 
 local function micros(ticket) return tonumber(string.match(ticket, '@(-?%d+)$') or 0) end
 
--- The field 'queue' has a line for each ticket that waits besides the next one
+-- The field 'queue' has one line for each waiting ticket other than the next one
 local function without(queue, ticket)
   local from, to = string.find('\n' .. queue, '\n' .. ticket .. '\n', 1, true)
   if not from then return queue end
@@ -23,11 +24,11 @@ local function store(lock, next, others, queue)
   if queue == '' then redis.call('HDEL', lock, 'queue') else redis.call('HSET', lock, 'queue', queue) end
 end
 
--- The empty process means all. Without the right to the channel, waiters poll.
+-- An empty process name wakes all instances. Without permission to publish to the channel, waiters poll.
 local function wake(to, lock)
   local prefix = #ARGV[1] - #':wake-ups'
   local length, rest = string.match(lock, '^:lock:(%d+):(.*)$', prefix + 1)
-  -- The key has the length of the name as Java counts it: a character of four bytes is two
+  -- The key contains the length of the name in UTF-16 units, so a four-byte character counts as two
   local left, at = tonumber(length), 1
   while left > 0 do
     local byte = string.byte(rest, at)
@@ -37,7 +38,7 @@ local function wake(to, lock)
   redis.pcall('PUBLISH', ARGV[1], to .. '\n' .. string.sub(rest, 1, at - 1) .. '\n' .. string.sub(rest, at + 1))
 end
 
--- Returns the answer for each lock, or the text of its error
+-- Returns the result for each lock, or its error message
 local function each(width, step)
   local answers = {}
   for i = 1, #KEYS do
@@ -45,7 +46,7 @@ local function each(width, step)
     local isDone, answer = pcall(step, KEYS[i], unpack(ARGV, first, first + width - 1))
     if not isDone then
       answer = type(answer) == 'table' and answer.err or tostring(answer)
-      -- A replica refuses all of them, and the client has to connect again
+      -- A replica rejects the whole batch, and the client must reconnect
       if string.find(answer, 'READONLY', 1, true) then return redis.error_reply(answer) end
     end
     answers[i] = answer

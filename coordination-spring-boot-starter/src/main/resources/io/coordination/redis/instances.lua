@@ -1,9 +1,10 @@
--- KEYS: instances. ARGV: the most entries to return, the most bytes of each text.
--- Returns the id and the value of the entries that expire first. Removes expired entries, and returns one without times a last time.
+-- KEYS: instances. ARGV: maximum number of entries to return, maximum bytes of each text.
+-- Returns the id and the value of the entries that expire first. Removes expired entries.
+-- An entry without timestamps is returned once and then removed.
 local time = redis.call('TIME')
 local now = time[1] * 1000000 + time[2]
 local found, seen, cursor, scanned = {}, {}, '0', 0
--- The scan is bounded, as Redis answers nothing else meanwhile
+-- The scan is bounded because it blocks all other Redis commands
 repeat
   local page = redis.call('HSCAN', KEYS[1], cursor, 'COUNT', 256)
   cursor, scanned = page[1], scanned + #page[2] / 2

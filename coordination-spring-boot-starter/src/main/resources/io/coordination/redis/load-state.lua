@@ -1,4 +1,4 @@
--- KEYS: thing. Returns what is stored, and the microseconds for which it is pending; nothing if nothing is.
+-- KEYS: state. Returns the stored fields and the remaining pending time in microseconds, or nothing if no state is stored.
 local row = redis.call('HMGET', KEYS[1], 'state', 'version', 'token', 'transition', 'stamp', 'definition', 'pending', 'pending-until')
 if not row[1] then return {} end
 local time = redis.call('TIME')

@@ -1,6 +1,6 @@
--- For each lock: the arguments of acquire.lua, then the number of the permit that the key stands for, and how many permits there are.
--- With 0 permits it answers as acquire.lua. Otherwise it takes the first free permit from that number on, and joins no queue. It then answers
--- how many permits it has passed over and the token base, or nothing.
+-- Arguments for each lock: those of acquire.lua, then the index of the key's permit and the number of permits.
+-- With 0 permits, the result is that of acquire.lua. Otherwise the script takes the first free permit from that index on,
+-- without joining a queue. It returns the number of skipped permits and the token base, or nothing if none is free.
 local function isAvailable(permit, ticket)
   local row = redis.call('HMGET', permit, 'owner', 'until', 'next-ticket', 'others')
   if not row[1] or row[1] == ticket then return true end

@@ -1,4 +1,5 @@
--- release.lua and acquire.lua in one, if no ticket waits. KEYS: lock. ARGV: released ticket, new ticket, thread, microseconds of the lease.
+-- Combines release.lua and acquire.lua if no ticket is waiting.
+-- KEYS: lock. ARGV: released ticket, new ticket, thread, lease in microseconds.
 -- Returns the token base, or 0 if nothing was changed.
 local row = redis.call('HMGET', KEYS[1], 'owner', 'base', 'next-ticket', 'others')
 if row[1] ~= ARGV[1] or row[3] ~= '0' or row[4] ~= '0' then return {0} end

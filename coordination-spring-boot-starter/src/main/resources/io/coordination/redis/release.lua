@@ -1,4 +1,4 @@
--- The rules are those of io.coordination.jdbc.HandOver. For each lock: ticket. Answers 1.
+-- Implements the rules of io.coordination.jdbc.HandOver. Argument for each lock: ticket. Returns 1.
 local nowText = text(now)
 
 local function handOver(lock, ticket)
@@ -9,7 +9,7 @@ local function handOver(lock, ticket)
   if next == ticket then next = '' end
   if isByHolder then redis.call('HSET', lock, 'owner', '') end
   if passesOn then
-    -- The reservation for the next one begins
+    -- Reserve the lock for the next waiter
     redis.call('HSET', lock, 'until', nowText)
     if others ~= '0' then
       if next ~= '' then queue = next .. '\n' .. without(queue, next) end
@@ -19,7 +19,7 @@ local function handOver(lock, ticket)
       end
       queue = without(queue, next)
     end
-    -- Without others at most one instance waits, so no other is woken
+    -- With an empty queue at most one instance is waiting, so no other instance is woken
     if next ~= '' or others == '1' then wake(others == '2' and process(next) or '', lock) end
     if others == '1' then others = '2' end
   end

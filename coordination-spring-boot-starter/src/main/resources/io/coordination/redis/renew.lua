@@ -1,4 +1,5 @@
--- For each lock: ticket, microseconds of the lease. Answers 0 if it is not held, 1 if it is, and 2 if others may wait too.
+-- Arguments for each lock: ticket, lease in microseconds.
+-- Returns 0 if the lock is not held, 1 if it is held, and 2 if it is held and may have waiters.
 return each(2, function(lock, ticket, lease)
   local row = redis.call('HMGET', lock, 'owner', 'until', 'next-ticket', 'others')
   if row[1] ~= ticket then return 0 end

@@ -1,5 +1,6 @@
--- KEYS: the hash of all jobs. ARGV: the length of a history, then for each job its name, the expected version, the new row, and new lines of its history.
--- A row is its version, a line break and the state. Answers 1 for each job that was written, and 0 for the others.
+-- KEYS: the hash of all jobs.
+-- ARGV: the maximum history length, then for each job its name, the expected version, the new row and new history lines.
+-- A row consists of the version, a line break and the state. Returns 1 for each job that was written, otherwise 0.
 local answer = {}
 for i = 2, #ARGV, 4 do
   local row, history = 'row:' .. ARGV[i], 'history:' .. ARGV[i]

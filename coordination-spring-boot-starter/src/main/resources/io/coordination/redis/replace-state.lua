@@ -1,8 +1,9 @@
--- KEYS: thing. ARGV: expected stamp, state, version, token, transition, stamp, definition, pending state, microseconds for which it is pending. Returns whether it was written.
+-- KEYS: state. ARGV: expected stamp, state, version, token, transition, stamp, definition, pending state, pending time in microseconds.
+-- Returns whether the state was written.
 local row = redis.call('HMGET', KEYS[1], 'stamp', 'token')
 local stamp, token = row[1] or '', row[2] or '0'
 if stamp ~= ARGV[1] then return {0} end
--- Tokens have more digits than a number in Lua: the longer one is larger, and of equally long ones the one that sorts later
+-- Tokens are too large for Lua numbers, so compare them as strings: first by length, then by their digits
 local function above(one, other) return #one > #other or (#one == #other and one > other) end
 if ARGV[4] ~= '0' and above(token, ARGV[4]) then return {0} end
 if above(ARGV[4], token) then token = ARGV[4] end

@@ -1,7 +1,7 @@
--- Goes before the scripts that take locks. The rules are those of io.coordination.jdbc.TakeRules.
--- Answers the token base if it is granted, negated if others wait. Otherwise it answers the microseconds until it is worth asking again, and of the
--- holder the process, thread and token base. The field 'others' is 0 if no further ticket waits, 2 if all are in the queue, and 1 if a release
--- before 0.3 has added one that is not.
+-- Prepended to the scripts that acquire locks. Implements the rules of io.coordination.jdbc.TakeRules.
+-- If the lock is granted, returns the token base, negated if there are other waiters. Otherwise returns the retry delay in
+-- microseconds and the holder's process, thread and token base. The field 'others' is 0 if no further ticket is waiting,
+-- 2 if all waiters are in the queue, and 1 if an instance older than 0.3 has added a waiter that is not in the queue.
 local nowText, lastLease, endsText, keepText = text(now)
 
 local function contend(lock, ticket, thread, lease)
@@ -13,7 +13,7 @@ local function contend(lock, ticket, thread, lease)
     local othersWait = others ~= '0'
     if not mine then base = math.max(base + 1, now) end
     if not mine and isBehindNext then
-      -- The next one has missed its reservation, and more may be dead. The living ones join again.
+      -- The next waiter missed its reservation, and more waiters may be dead. Live waiters join the queue again.
       if othersWait then wake('', lock) end
       next, others, queue = '', '0', ''
     elseif next == ticket then
@@ -43,7 +43,7 @@ local function take(lock, ticket, thread, lease)
   if row[1] and (row[1] ~= '' or row[4] ~= '0' or row[5] ~= '0' or tonumber(row[3]) > now) then
     return contend(lock, ticket, thread, tonumber(lease))
   end
-  -- The usual case: new or released, and no ticket waits. The rules above come to the same, and write more.
+  -- Fast path for a new or released lock without waiters. The rules above give the same result with more writes.
   if lease ~= lastLease then lastLease, endsText, keepText = lease, text(now + lease), millisToKeep(now + lease) end
   local base = now
   if row[1] then
