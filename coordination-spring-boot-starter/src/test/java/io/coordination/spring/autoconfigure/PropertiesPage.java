@@ -52,7 +52,7 @@ final class PropertiesPage {
         headings.put("coordination.locks", "Locks\n\nSee [locks](locks.md#settings).");
         headings.put(
                 "coordination.peers",
-                "Other instances\n\nSee [copies](copies.md), [members](stores.md#a-majority-of-instances).");
+                "Other instances\n\nSee [instances](instances.md), [voters](stores.md#a-majority-of-instances).");
         headings.put("coordination.jdbc", "Database\n\nSee [stores.md](stores.md#database).");
         headings.put("coordination.redis", "Redis\n\nSee [stores.md](stores.md#redis).");
         headings.put("coordination.operations", "Operations\n\nSee [operations.md](operations.md).");
