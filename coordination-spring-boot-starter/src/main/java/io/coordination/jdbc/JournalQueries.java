@@ -26,7 +26,7 @@ record JournalQueries(JournalTables tables) {
     private static final String IS_OPEN = "scope_id = ? and state in ('OPEN', 'UNKNOWN')";
     private static final int PAGE_SIZE = 1_000;
 
-    /** The ids of steps from the first to the last. */
+    /** An inclusive range of step ids. */
     record Range(String first, String last) {}
 
     Function<Range, List<StoredStep>> steps(List<Range> batch) {
@@ -54,7 +54,7 @@ record JournalQueries(JournalTables tables) {
                 values);
     }
 
-    /** Steps that a paused owner wrote after the takeover, and did not delete again. Their bodies have not run. */
+    /** Finds steps that a paused owner inserted after the takeover and did not delete. Their bodies never ran. */
     List<StoredStep> stepsWithoutRoot() {
         return tables.query(
                 Purpose.OTHER,
@@ -96,7 +96,7 @@ record JournalQueries(JournalTables tables) {
                 .toList();
     }
 
-    /** The order is not that of an index, so that no plan reads the closed rows. */
+    /** The sort order deliberately matches no index, so that no query plan scans the closed rows. */
     Map<String, String> due(Progress.State state, String owner, String after, int maximum) {
         Map<String, String> owners = new LinkedHashMap<>();
         tables.query(

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
-/** Converts between the journal's values and its rows. All stored text is ASCII, so it fits every database, and comes back exactly. */
+/** Maps journal values to and from rows. All stored text is ASCII, so it round-trips unchanged on every database. */
 final class JournalRows {
 
     static final String STEP_COLUMNS =
@@ -47,7 +47,7 @@ final class JournalRows {
         this.node = escape(node);
     }
 
-    /** The unique key of an operation id. A step without one has its own id there. */
+    /** Returns the unique key for an operation id. A step without an operation id uses its step id instead. */
     String callId(String name, String operationId) {
         return digest(name, operationId);
     }
@@ -113,7 +113,7 @@ final class JournalRows {
                 end.result());
     }
 
-    /** Reads the columns of an end; null if the row has none. */
+    /** Maps the columns of the end table, or returns null if the row has no end record. */
     static @Nullable End end(ResultSet row) throws SQLException {
         String id = row.getString("id");
         String outcome = row.getString("outcome");
@@ -126,7 +126,7 @@ final class JournalRows {
         return new End(id, !outcome.equals(ABORT), row.getString("result"), excluded);
     }
 
-    /** Reads a step with the columns of its end, the end of its owner's lease, and the time of the database. */
+    /** Maps a step together with its end record, the expiry of its owner's lease, and the database time. */
     static StoredStep step(ResultSet row, int index) throws SQLException {
         String id = row.getString("id");
         long now = row.getLong("read_at");
@@ -168,7 +168,7 @@ final class JournalRows {
         return escaped.substring(0, Math.min(escaped.length(), LONGEST_PROBLEM));
     }
 
-    /** Writes the backslash, and each character outside of printable ASCII, as Java does. */
+    /** Replaces backslashes and all characters outside printable ASCII with Java-style Unicode escapes. */
     private static String escape(String text) {
         return TO_ESCAPE
                 .matcher(text)

@@ -1,17 +1,17 @@
 package io.coordination.jdbc;
 
 /**
- * The tables of durable operations. The names of the three further ones begin with this one's.
+ * The tables of durable operations. The other three tables use this table's name as a prefix.
  *
- * @param name an identifier that needs no quotes, with its schema before a dot if it has one
- * @param application owner of the operations in tables that several applications use; may be empty
+ * @param name an identifier that needs no quoting, optionally qualified with a schema
+ * @param application the application that owns the operations when several applications share the tables; may be empty
  */
 public record JournalTable(String name, String application) {
 
-    /** The name of the table in the script. */
+    /** The table name used by the schema script. */
     public static final String DEFAULT_NAME = "coordination_operation";
 
-    /** The path of the script in the jar. */
+    /** The classpath location of the schema script. */
     public static final String SCRIPT = "io/coordination/jdbc/operation.sql";
 
     public JournalTable {

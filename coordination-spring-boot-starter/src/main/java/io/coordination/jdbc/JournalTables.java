@@ -13,7 +13,7 @@ import org.springframework.jdbc.core.RowMapper;
 /** The names and connections of the journal's tables. */
 final class JournalTables {
 
-    /** Half of the default lease, so that a silent connection is replaced before the lease ends. */
+    /** Half the default lease, so that an unresponsive connection is replaced before the lease expires. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     final String step;
@@ -35,12 +35,15 @@ final class JournalTables {
         own = new OwnConnections(connections, TIMEOUT, all);
     }
 
-    /** Runs statements that need no common transaction. They may be repeated after a deadlock, as may those of a transaction. */
+    /**
+     * Runs statements that do not need a shared transaction. As with a transaction, they may be retried after a
+     * deadlock.
+     */
     <T> T separately(Purpose purpose, Commit commit, Function<Statements, T> body) {
         return own.run(purpose, jdbc -> Statements.separately(jdbc, commit, body));
     }
 
-    /** The transaction locks no gaps between rows, where operations insert their ends. */
+    /** Runs a transaction without gap locks, which would block operations that insert their end records. */
     <T> T transaction(Purpose purpose, Commit commit, Function<Statements, T> body) {
         Function<Dialect, List<String>> begin =
                 dialect -> Stream.concat(dialect.beginBulk().stream(), dialect.settings(commit).stream())

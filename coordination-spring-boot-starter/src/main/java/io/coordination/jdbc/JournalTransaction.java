@@ -11,7 +11,7 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** The transaction of a calling thread, as the journal uses it. */
+/** The calling thread's transaction, as seen by the journal. */
 final class JournalTransaction implements Journal.Transaction, TransactionSynchronization {
 
     private final CallersTransaction transaction;
@@ -32,7 +32,7 @@ final class JournalTransaction implements Journal.Transaction, TransactionSynchr
                 && transaction.isActive();
     }
 
-    /** Null if the thread has none. */
+    /** Returns the current thread's transaction, or null if none is active. */
     static @Nullable JournalTransaction current(
             CallersTransaction transaction, JournalInserts inserts, @Nullable CommitPipeline pipeline) {
         if (!transaction.isAnyActive()) {
@@ -43,7 +43,10 @@ final class JournalTransaction implements Journal.Transaction, TransactionSynchr
         return current;
     }
 
-    /** A transaction may then be on the database of a tenant, where no other instance would find the verdict. */
+    /**
+     * With a routing data source, the transaction may run on a tenant's database, where other instances would not find
+     * the verdict.
+     */
     private static boolean isRouted(@Nullable DataSource dataSource) {
         return dataSource instanceof AbstractRoutingDataSource
                 || dataSource instanceof DelegatingDataSource proxy && isRouted(proxy.getTargetDataSource());
@@ -86,7 +89,9 @@ final class JournalTransaction implements Journal.Transaction, TransactionSynchr
         check.run();
     }
 
-    /** The executor hears of the end before other synchronizations do. */
+    /**
+     * Marks the transaction as ended here, so that the executor sees this before other synchronizations are notified.
+     */
     @Override
     public void beforeCompletion() {
         isOver = true;

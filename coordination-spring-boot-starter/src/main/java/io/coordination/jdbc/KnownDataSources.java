@@ -18,12 +18,12 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.util.ClassUtils;
 
-/** Finds the pool or the driver behind the wrappers of a data source, and reads its present settings. */
+/** Finds the pool or driver behind a wrapped data source and reads its current settings. */
 final class KnownDataSources {
 
     private static final int MAXIMUM_WRAPPERS = 20;
 
-    /** By class name, as all are optional. */
+    /** Keyed by class name, because all of these classes are optional dependencies. */
     private static final Map<String, Function<DataSource, @Nullable ConnectionRecipe>> READERS = Map.of(
             "com.zaxxer.hikari.HikariDataSource", pool -> HikariRecipe.of(pool),
             "org.apache.tomcat.jdbc.pool.DataSource", KnownDataSources::tomcat,
@@ -38,14 +38,14 @@ final class KnownDataSources {
 
     private KnownDataSources() {}
 
-    /** The data source behind a proxy that hands out the connection of the caller's transaction. */
+    /** Unwraps a proxy that would return the connection of the caller's transaction. */
     static DataSource outsideOfTransactions(DataSource dataSource) {
         return dataSource instanceof TransactionAwareDataSourceProxy proxy
                 ? Objects.requireNonNull(proxy.getTargetDataSource())
                 : dataSource;
     }
 
-    /** Returns null if the data source is of an unknown kind, or hides its settings. */
+    /** Returns null if the data source is of an unknown type or does not expose its settings. */
     static @Nullable ConnectionRecipe recipe(DataSource outermost) throws Exception {
         DataSource layer = outermost;
         for (int depth = 0; layer != null && depth < MAXIMUM_WRAPPERS; depth++) {
@@ -62,7 +62,10 @@ final class KnownDataSources {
         return null;
     }
 
-    /** Returns null if a pool of HikariCP has room, so that it waits for the database. Not the pool's own text, which may show a password. */
+    /**
+     * Returns the pool's name, or null if it is a HikariCP pool with spare capacity, which means that it is waiting for
+     * the database. Avoids the pool's {@code toString()}, which may contain a password.
+     */
     static @Nullable String nameIfExhausted(DataSource pool) {
         PropertyAccessor state = new BeanWrapperImpl(pool);
         if (!state.isReadableProperty("hikariPoolMXBean.activeConnections")) {
@@ -77,7 +80,7 @@ final class KnownDataSources {
 
     private static @Nullable DataSource inside(DataSource wrapper) throws Exception {
         if (wrapper instanceof Advised proxy) {
-            // Also the present target of a bean that is refreshed with new credentials
+            // This also resolves the current target of a bean that is refreshed with new credentials
             return (DataSource) proxy.getTargetSource().getTarget();
         }
         if (wrapper instanceof DelegatingDataSource delegating) {
@@ -92,7 +95,7 @@ final class KnownDataSources {
         return null;
     }
 
-    /** One that hands out the same connection to all is no driver. */
+    /** Returns null for a data source that shares a single connection, because it cannot open new ones. */
     private static @Nullable ConnectionRecipe unpooled(DataSource driver) {
         return driver instanceof SingleConnectionDataSource
                 ? null
@@ -115,7 +118,7 @@ final class KnownDataSources {
 
     private static @Nullable ConnectionRecipe dbcp(DataSource pool) {
         PropertyAccessor settings = new BeanWrapperImpl(pool);
-        // These have no public getter
+        // The connection properties have no public getter
         Object properties = new DirectFieldAccessor(pool).getPropertyValue("connectionProperties");
         SqlCall<Connection> driver = driver(settings, "url", "driverClassName", "username", properties);
         return driver == null
@@ -140,7 +143,7 @@ final class KnownDataSources {
         return driver == null ? null : new ConnectionRecipe(driver, null, null, List.of());
     }
 
-    /** The texts are the names of the pool's properties. */
+    /** The string arguments are the names of the pool's properties. */
     private static @Nullable SqlCall<Connection> driver(
             PropertyAccessor settings, String url, String driverClass, String user, @Nullable Object properties) {
         String address = text(settings, url);

@@ -11,17 +11,18 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Keeps, for rows of the inbox, when they were last needed. Each time is a further row in the same table, so that applications need no migration:
+ * Tracks when each inbox row was last used. Each timestamp is stored as an extra row in the same table, so applications
+ * need no migration:
  *
  * <ul>
- *   <li>{@code id}: the cluster and the inbox row, with a first letter that no digest has;
- *   <li>{@code receiver}: {@value #RECEIVER}, so that no release takes the row for its own;
+ *   <li>{@code id}: identifies the cluster and the inbox row, and starts with a letter that never occurs in a digest;
+ *   <li>{@code receiver}: {@value #RECEIVER}, so that no release mistakes the row for one of its own;
  *   <li>{@code subscriber}: the id of the inbox row;
- *   <li>{@code sender}: the kind of the sender, a slash, and the number that the inbox row had;
- *   <li>{@code last_number}: the time of the database.
+ *   <li>{@code sender}: the sender kind, a slash, and the inbox row's number at the time of use;
+ *   <li>{@code last_number}: the database time.
  * </ul>
  *
- * <p>Each write changes one row by its id, and is committed alone.
+ * <p>Each write changes one row by id and is committed separately.
  */
 final class LastUseRows {
 
@@ -30,23 +31,23 @@ final class LastUseRows {
     private static final int ROW_DIGITS = 39;
     private static final int PAGE = 200;
 
-    /** The kinds of senders. The names are stored. */
+    /** The kinds of senders. The constant names are persisted. */
     enum Kind {
-        /** A process with messages in its memory. They end with it. */
+        /** A process that keeps its messages in memory. They are lost when it exits. */
         PROCESS,
 
         /** Any other sender, such as the outbox or a durable topic. */
         STORE
     }
 
-    /** A row of the inbox, with its texts as the table has them. */
+    /** An inbox row, with its strings exactly as stored. */
     record InboxRow(String id, String receiver, String sender, long number) {}
 
     /**
      * The last use of an inbox row.
      *
-     * @param number that the inbox row had then
-     * @param row as it is now; null if it was deleted
+     * @param number the inbox row's number at the time of use
+     * @param row the current inbox row, or null if it was deleted
      */
     record LastUse(
             String id,
@@ -58,7 +59,9 @@ final class LastUseRows {
     private final HighWaterMarks inbox;
     private final String table;
 
-    /** The ids of this cluster begin with this and a 5, which is between 0 and 9 in every collation. */
+    /**
+     * The ids of this cluster start with this prefix followed by a 5, which sorts between 0 and 9 in every collation.
+     */
     private final String scope;
 
     private volatile @Nullable TableFormat format;
@@ -69,7 +72,10 @@ final class LastUseRows {
         this.scope = "u" + TableFormat.digest(List.of(application, cluster)).substring(0, SCOPE_DIGITS);
     }
 
-    /** Null if the table is missing, or if we cannot read the clock of this database. The other methods must not be called then. */
+    /**
+     * Returns null if the table is missing or the database clock cannot be read. In that case, the other methods must
+     * not be called.
+     */
     @Nullable
     TableFormat format() {
         if (format == null && inbox.runOutside(this::isUsable)) {
@@ -78,7 +84,7 @@ final class LastUseRows {
         return format;
     }
 
-    /** Asks the catalog, because servers and drivers log a statement that fails. */
+    /** Checks the catalog instead of querying the table, because servers and drivers log failed statements. */
     private boolean isUsable(JdbcTemplate jdbc) {
         return !(Dialect.of(jdbc) instanceof OtherDialect) && Boolean.TRUE.equals(jdbc.execute(this::hasTable));
     }
@@ -98,7 +104,7 @@ final class LastUseRows {
         return false;
     }
 
-    /** Records that an inbox row is needed now. Returns false if there is no such row. */
+    /** Records the current time as the last use of an inbox row. Returns false if the row does not exist. */
     boolean record(String rowId, Kind kind) {
         String id = scope + 5 + rowId.substring(0, ROW_DIGITS);
         return inbox.runOutside(jdbc -> {
@@ -109,7 +115,7 @@ final class LastUseRows {
             }
             String now = Dialect.of(jdbc).now();
             String state = kind + "/" + numbers.get(0);
-            // The time always rises, because some drivers do not count a row that stays as it is
+            // Always increase the timestamp, because some drivers do not count unchanged rows
             String update = "update " + table + " set sender = ?, last_number = greatest(last_number + 1, " + now
                     + ") where id = ?";
             String insert = "insert into " + table + " (id, receiver, subscriber, sender, last_number)"
@@ -159,7 +165,7 @@ final class LastUseRows {
                 rowId == null ? null : new InboxRow(rowId, row.getString(5), row.getString(6), row.getLong(7)));
     }
 
-    /** Deletes a last use and its inbox row. The inbox row stays if either has changed since it was read. */
+    /** Deletes a last-use record and its inbox row. The inbox row is kept if either has changed since it was read. */
     void delete(LastUse use) {
         InboxRow row = use.row();
         if (delete(use.id(), use.time()) && row != null) {

@@ -24,12 +24,13 @@ import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.JdbcOperations;
 
 /**
- * The statements that take, renew and release a batch of leases, in their order. Without waiters in other instances, taking and releasing need one statement. Every step may be
- * repeated. Wake-ups are collected, to be sent when the connection is free again.
+ * Runs the sequence of statements that acquires, renews or releases a batch of leases. If no other instance has
+ * waiters, acquiring and releasing each take one statement. Every step is safe to retry. Wake-ups are collected and
+ * sent once the connection is free again.
  */
 final class LeaseProtocol {
 
-    /** A hand-over is repeated when a waiter came or left meanwhile. */
+    /** A handover is retried if a waiter joined or left concurrently. */
     private static final int HAND_OVER_ATTEMPTS = 10;
 
     private final LockRows rows;
@@ -41,12 +42,13 @@ final class LeaseProtocol {
     private final Set<Waiter> queued = ConcurrentHashMap.newKeySet();
 
     /**
-     * The holder that each next ticket of this store has told that it waits. It tells a holder only once. Otherwise an outsider could test a guessed key:
-     * send a wake-up for it, and watch for the notification of the refused attempt.
+     * For each ticket of this store that is next in line, the holder it has already notified. Each holder is notified
+     * only once. Otherwise, an outsider could test a guessed key by sending a wake-up for it and watching for the
+     * notification triggered by the rejected attempt.
      */
     private final Map<Waiter, String> toldHolders = new ConcurrentHashMap<>();
 
-    /** @param wakeUps null if there are none */
+    /** @param wakeUps null if wake-ups are not available */
     LeaseProtocol(LockRows rows, @Nullable SharedWakeUps wakeUps) {
         this.rows = rows;
         this.waiters = new WaiterRows(rows);
@@ -71,7 +73,7 @@ final class LeaseProtocol {
             LeaseRow row = taken.get(claim.id());
             if (row == null) {
                 throw new ConcurrencyFailureException(
-                        "The row of the lock " + request.resource() + " was deleted while it was taken.");
+                        "The row of lock " + request.resource() + " was deleted while the lock was being acquired.");
             }
             Waiter waiter = new Waiter(claim.id(), request.ticket());
             if (row.owner().equals(claim.owner())) {
@@ -112,7 +114,7 @@ final class LeaseProtocol {
     List<RenewAnswer> renew(JdbcOperations jdbc, List<LeaseRequest> requests) {
         List<Claim> claims = requests.stream().map(rows::claim).toList();
         rows.renew(jdbc, claims);
-        // Some drivers do not count a row that the update leaves as it is
+        // Read the rows back, because some drivers do not count rows that an update leaves unchanged
         Map<String, LeaseRow> renewed =
                 rows.read(jdbc, claims.stream().map(Claim::id).toList());
         List<RenewAnswer> answers = new ArrayList<>();
@@ -134,7 +136,7 @@ final class LeaseProtocol {
         withdrawn.forEach(toldHolders::remove);
         withdrawn.removeIf(waiter -> !queued.remove(waiter));
         if (!withdrawn.isEmpty()) {
-            // If this fails, the waiters count as dead ones
+            // If this fails, the waiters are treated as dead
             waiters.remove(jdbc, withdrawn);
             rows.markQueuesChanged(jdbc, withdrawn.stream().map(Waiter::lock).toList());
         }
@@ -145,14 +147,14 @@ final class LeaseProtocol {
         for (int attempt = 0; !isDone; attempt++) {
             if (attempt == HAND_OVER_ATTEMPTS) {
                 throw new ConcurrencyFailureException(
-                        "The waiters of a lock changed during each attempt to release it.");
+                        "Could not release a lock because its waiters changed during every attempt.");
             }
             isDone = handOver(jdbc, byId, wakeUps);
         }
         return Collections.nCopies(releases.size(), new ReleaseAnswer.Released());
     }
 
-    /** Returns false if a row has changed between reading and writing it. */
+    /** Returns false if a row changed between the read and the write. */
     private boolean handOver(JdbcOperations jdbc, Map<String, LeaseRelease> byId, Set<WakeUp> wakeUps) {
         Map<LeaseRow, LeaseRelease> open = new HashMap<>();
         for (LeaseRow row : rows.read(jdbc, List.copyOf(byId.keySet())).values()) {
@@ -194,7 +196,7 @@ final class LeaseProtocol {
         }
     }
 
-    /** Drops all dead waiters at once. The living ones are woken, and join again with their tickets. */
+    /** Clears the queues to drop all dead waiters. Live waiters are woken and rejoin with their original tickets. */
     private void beginQueuesAnew(JdbcOperations jdbc, List<LeaseRow> locks) {
         if (!locks.isEmpty()) {
             waiters.clear(jdbc, locks.stream().map(LeaseRow::id).toList());
@@ -210,7 +212,7 @@ final class LeaseProtocol {
         return new AcquireAnswer.Granted(row.tokenBase(), request.sentAt(), othersMayWait(row));
     }
 
-    /** Without wake-ups the holder does not hear of later waiters. */
+    /** Without wake-ups, the holder is not notified of waiters that arrive later. */
     private boolean othersMayWait(LeaseRow row) {
         return !hearsOfWaiters.getAsBoolean() || row.hasWaiters();
     }

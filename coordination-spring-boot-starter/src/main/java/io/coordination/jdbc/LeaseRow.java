@@ -8,33 +8,43 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 
 /**
- * The row of a lock.
+ * The database row of a lock.
  *
- * @param owner the ticket that holds the lease, or held it last; empty if it was released
- * @param thread that of the owner, for people
- * @param tokenBase of the latest grant
- * @param remaining microseconds until the lease ends; not positive if it is free
- * @param next the ticket that is served next; empty if none is chosen
- * @param othersWait 0 if no further ticket waits, {@link #UNLISTED}, {@link #UNTRUSTED}, or from {@link #QUEUED} on
+ * @param owner the ticket that holds the lease or held it last; empty if it was released
+ * @param thread the name of the owner's thread, for diagnostics
+ * @param tokenBase the token base of the latest grant
+ * @param remaining microseconds until the lease expires; zero or negative if the lock is free
+ * @param next the ticket that is served next; empty if none has been chosen
+ * @param othersWait 0 if no other ticket is waiting; otherwise {@link #UNLISTED}, {@link #UNTRUSTED}, or a value of at
+ *     least {@link #QUEUED}
  */
 record LeaseRow(String id, String owner, String thread, long tokenBase, long remaining, String next, int othersWait) {
 
-    /** Microseconds for which a free lock is reserved for the next ticket. */
+    /** How long a free lock stays reserved for the next ticket, in microseconds. */
     static final long RESERVATION = 250_000;
 
-    /** An instance of release 0.1 or 0.2 waits, and is in no queue, so all must be woken. These releases read any value but 0 alike. */
+    /**
+     * An instance running release 0.1 or 0.2 is waiting without a queue entry, so all waiters must be woken. Those
+     * releases treat all nonzero values the same.
+     */
     static final int UNLISTED = 1;
 
-    /** The next ticket has missed its turn. More waiters in the queue may be dead, so all must be woken. */
+    /** The next ticket missed its reservation. Other queued waiters may be dead too, so all waiters must be woken. */
     static final int UNTRUSTED = 2;
 
-    /** All further waiters are in the queue. The value rises when one leaves, so that a release does not choose that one. */
+    /**
+     * All other waiters are in the queue. The value is incremented when a waiter leaves, so that a concurrent release
+     * does not choose that waiter.
+     */
     static final int QUEUED = 3;
 
-    /** Stands before the time of a ticket whose process can decrypt wake-ups. Releases 0.1 and 0.2 never parse the time. */
+    /**
+     * Prefixes the timestamp of a ticket whose process can decrypt wake-ups. Releases 0.1 and 0.2 never parse the
+     * timestamp.
+     */
     static final String DECRYPTS = "+";
 
-    /** @param now SQL for the present time */
+    /** @param now the SQL expression for the current time */
     static String columns(String now) {
         return "id, owner, thread, token_base, lease_until - " + now + ", next_owner, others_wait";
     }
@@ -50,12 +60,12 @@ record LeaseRow(String id, String owner, String thread, long tokenBase, long rem
                 row.getInt(7));
     }
 
-    /** The process in the text of a ticket. */
+    /** Extracts the process from an encoded ticket. */
     static String process(String ticket) {
         return ticket.substring(0, Math.max(0, ticket.lastIndexOf('@')));
     }
 
-    /** The time in the text of a ticket; 0 for the empty text. */
+    /** Extracts the timestamp from an encoded ticket, or returns 0 for an empty string. */
     static long micros(String ticket) {
         return ticket.isEmpty() ? 0 : Long.parseLong(ticket.substring(ticket.lastIndexOf('@') + 1));
     }
@@ -65,7 +75,7 @@ record LeaseRow(String id, String owner, String thread, long tokenBase, long rem
         return ticket.startsWith(DECRYPTS, ticket.lastIndexOf('@') + 1);
     }
 
-    /** Whether the queue cannot say whom to wake. */
+    /** Whether all waiters must be woken because the queue is incomplete or unreliable. */
     boolean mustWakeAll() {
         return othersWait == UNLISTED || othersWait == UNTRUSTED;
     }
@@ -78,7 +88,7 @@ record LeaseRow(String id, String owner, String thread, long tokenBase, long rem
         return !next.isEmpty() || othersWait != 0;
     }
 
-    /** Whether a ticket that waits in no queue would be granted the lease. */
+    /** Whether a ticket that is not queued would be granted the lease. */
     boolean isAvailableTo(String ticket) {
         return owner.equals(ticket) || remaining + (hasWaiters() ? RESERVATION : 0) <= 0;
     }

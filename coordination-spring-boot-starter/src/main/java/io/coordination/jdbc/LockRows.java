@@ -20,7 +20,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcOperations;
 
-/** The statements on the rows of locks. Each takes any number of rows, and is committed alone: a paused process must hold no row. */
+/**
+ * The SQL statements for lock rows. Each handles any number of rows and is committed separately, so that a paused
+ * process never holds a row lock.
+ */
 final class LockRows {
 
     private static final int MAXIMUM_THREAD_NAME_LENGTH = 60;
@@ -36,7 +39,7 @@ final class LockRows {
      * Reads the format of the table.
      *
      * @param ticketMark {@link LeaseRow#DECRYPTS}, or empty
-     * @throws IllegalStateException if locks do not work on this database
+     * @throws IllegalStateException if locks are not supported on this database
      */
     LockRows(JdbcOperations jdbc, LockTable table, String ticketMark) {
         this.ticketMark = ticketMark;
@@ -52,7 +55,7 @@ final class LockRows {
         return format.id(List.of(resource.name(), resource.key()));
     }
 
-    /** A ticket of this process as rows have it. */
+    /** Encodes a ticket of this process as it is stored in the rows. */
     String text(Ticket ticket) {
         return ticket.owner() + "@" + ticketMark + ticket.micros();
     }
@@ -69,7 +72,7 @@ final class LockRows {
                 Sql.micros(request.lease()));
     }
 
-    /** Returns the rows afterwards, by their ids. They are locked in the order of their ids, so that two batches cannot deadlock. */
+    /** Returns the resulting rows by id. Rows are locked in id order, so that two batches cannot deadlock. */
     Map<String, LeaseRow> take(JdbcOperations jdbc, List<Claim> claims) {
         return byId(dialect.take(
                 jdbc,
@@ -77,7 +80,7 @@ final class LockRows {
                 claims.stream().sorted(Comparator.comparing(Claim::id)).toList()));
     }
 
-    /** As {@link Dialect#searchPermits}. */
+    /** See {@link Dialect#searchPermits}. */
     @Nullable
     List<FoundPermit> searchPermits(JdbcOperations jdbc, List<LeaseRequest> searches) {
         return dialect.searchPermits(
@@ -92,7 +95,10 @@ final class LockRows {
                 format.beginningOfId(first.lock().name()));
     }
 
-    /** Passes a lease on to another ticket of its process. Returns whether the released ticket held it, and no other waited. */
+    /**
+     * Transfers a lease to another ticket of the same process. Succeeds only if the released ticket held the lease and
+     * no other ticket was waiting.
+     */
     boolean retake(JdbcOperations jdbc, Ticket released, Claim claim) {
         Sql update = new Sql(
                 update() + "owner = ?, ticket = ?, thread = ?, lease_until = " + now
@@ -109,7 +115,7 @@ final class LockRows {
 
     /** Extends the leases that these claims still hold. */
     void renew(JdbcOperations jdbc, List<Claim> claims) {
-        // By lock and ticket, because one ticket may hold several permits, each with its own minimum hold
+        // Keyed by lock and ticket, because one ticket may hold several permits, each with its own minimum hold time
         Map<String, Long> leases =
                 claims.stream().collect(Collectors.toMap(claim -> claim.id() + claim.owner(), Claim::lease, Math::max));
         long usual = leases.values().iterator().next();
@@ -131,7 +137,7 @@ final class LockRows {
         dialect.update(jdbc, update, Commit.DURABLE);
     }
 
-    /** Releases the leases that these tickets hold and no other waits for. Returns how many there were. */
+    /** Releases the leases that these tickets hold and that have no waiters. Returns the number of leases released. */
     int releaseUnwanted(JdbcOperations jdbc, List<String> ids, List<String> tickets) {
         Sql update = new Sql(update() + "owner = '', lease_until = " + now)
                 .add(heldBy(ids, tickets))
@@ -140,14 +146,14 @@ final class LockRows {
     }
 
     private Sql heldBy(List<String> ids, List<String> tickets) {
-        // Paired, because one ticket may hold one permit of a lock and wait for another
+        // Match id and ticket as a pair, because one ticket may hold one permit of a lock while waiting for another
         List<String> pairs = IntStream.range(0, ids.size())
                 .mapToObj(i -> ids.get(i) + tickets.get(i))
                 .toList();
         return new Sql(" where ").add(dialect.in("id", ids)).add(" and ").add(dialect.in("concat(id, owner)", pairs));
     }
 
-    /** Returns how many of the rows were still as they had been read. Only its holder ever shortens a lease. */
+    /** Returns the number of rows that were unchanged since they were read. Only the holder ever shortens a lease. */
     int handOver(JdbcOperations jdbc, List<HandOver> all) {
         Sql update = new Sql(update())
                 .add(assign(
@@ -189,14 +195,17 @@ final class LockRows {
                 row.othersWait());
     }
 
-    /** Makes a release that has read the queues of these locks before read them again. */
+    /** Forces a concurrent release that has already read the queues of these locks to read them again. */
     void markQueuesChanged(JdbcOperations jdbc, List<String> ids) {
         Sql update = new Sql(update() + "others_wait = " + LeaseRow.QUEUED + " + mod(others_wait + 1 - "
                 + LeaseRow.QUEUED + ", 1000000) where others_wait >= " + LeaseRow.QUEUED + " and ");
         dialect.update(jdbc, update.add(dialect.in("id", ids)), Commit.MAY_BE_LOST);
     }
 
-    /** All waiters of these locks must be woken afterwards. A row stays as it is if an instance of 0.1 or 0.2 has marked it since it was read. */
+    /**
+     * The caller must then wake all waiters of these locks. Skips rows that an instance running 0.1 or 0.2 has marked
+     * since they were read.
+     */
     void forgetWaiters(JdbcOperations jdbc, List<LeaseRow> read) {
         read.stream()
                 .collect(Collectors.groupingBy(
@@ -207,7 +216,7 @@ final class LockRows {
                 });
     }
 
-    /** Returns the rows of those locks that have one. One statement for each thousand. */
+    /** Returns the existing rows of the given locks, using one statement per thousand locks. */
     Map<Resource, LeaseRow> readLocks(JdbcOperations jdbc, List<Resource> locks) {
         Map<Resource, LeaseRow> found = new HashMap<>();
         for (int from = 0; from < locks.size(); from += LeaseBatches.MAXIMUM_SIZE) {
@@ -223,7 +232,7 @@ final class LockRows {
         return read(jdbc, dialect.in("id", ids));
     }
 
-    /** @param condition on the id */
+    /** @param condition a condition on the id column */
     Map<String, LeaseRow> read(JdbcOperations jdbc, Sql condition) {
         Sql select =
                 new Sql("select " + LeaseRow.columns(now) + " from " + dialect.byId(table) + " where ").add(condition);
@@ -244,7 +253,10 @@ final class LockRows {
         dialect.update(jdbc, deletion(ids), Commit.MAY_BE_LOST);
     }
 
-    /** Finds rows that were not held for so long. It does not lock them, so that no caller has to wait. */
+    /**
+     * Finds the rows of locks that have not been held for the given duration. Takes no row locks, so it never blocks a
+     * caller.
+     */
     List<String> unused(JdbcOperations jdbc, Duration age, int limit) {
         Sql select = new Sql("select id from " + table + " where ")
                 .add(isUnused(age))
@@ -273,7 +285,7 @@ final class LockRows {
         return rows.stream().collect(Collectors.toMap(LeaseRow::id, Function.identity()));
     }
 
-    /** Names of threads may contain anything, and databases do not take every character. */
+    /** Thread names may contain any character, including characters that databases reject. */
     private static String printable(String thread) {
         return thread.codePoints()
                 .limit(MAXIMUM_THREAD_NAME_LENGTH)

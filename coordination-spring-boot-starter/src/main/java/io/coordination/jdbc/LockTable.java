@@ -1,24 +1,25 @@
 package io.coordination.jdbc;
 
 /**
- * The table of the locks: a row for each one that was taken within the last day, with its holder and the next waiter.
+ * The lock table. It has one row, with the holder and the next waiter, for each lock acquired within the last day.
  *
- * @param name an identifier that needs no quotes, with its schema before a dot if it has one
- * @param application owner of the locks in a table that several applications use; empty to share them
+ * @param name an identifier that needs no quoting, optionally qualified with a schema
+ * @param application the application that owns the locks when several applications use the table; empty to share the
+ *     locks
  */
 public record LockTable(String name, String application) {
 
-    /** The name of the table in the script. */
+    /** The table name used by the schema script. */
     public static final String DEFAULT_NAME = "coordination_lock";
 
-    /** The path of the script in the jar. */
+    /** The classpath location of the schema script. */
     public static final String SCRIPT = "io/coordination/jdbc/lock.sql";
 
     public LockTable {
         TableFormat.requireName(name, "a lock");
     }
 
-    /** A table whose locks all applications share. */
+    /** Creates a table definition whose locks are shared by all applications. */
     public LockTable(String name) {
         this(name, "");
     }

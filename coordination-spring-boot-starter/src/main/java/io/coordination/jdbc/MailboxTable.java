@@ -3,13 +3,13 @@ package io.coordination.jdbc;
 /**
  * The table of a {@link TableMailbox}.
  *
- * @param name an identifier that needs no quotes, with its schema before a dot if it has one
+ * @param name an identifier that needs no quoting, optionally qualified with a schema
  */
 public record MailboxTable(String name) {
-    /** The name of the table in the script. */
+    /** The table name used by the schema script. */
     public static final String DEFAULT_NAME = "coordination_mailbox";
 
-    /** The path of the script in the jar. */
+    /** The classpath location of the schema script. */
     public static final String SCRIPT = "io/coordination/jdbc/mailbox.sql";
 
     public MailboxTable {

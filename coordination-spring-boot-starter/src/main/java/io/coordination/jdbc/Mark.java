@@ -4,11 +4,11 @@ import java.util.List;
 import org.springframework.jdbc.core.JdbcOperations;
 
 /**
- * A number for a row of {@link HighWaterMarks}.
+ * A number to store in a {@link HighWaterMarks} row.
  *
- * @param columns of an insert: the id first, and the number last
- * @param values of these columns
- * @param allows {@code <} or {@code <=}: how a stored number compares with one that may replace it
+ * @param columns the columns to insert, with the id first and the number last
+ * @param values the values of those columns
+ * @param operator {@code <} or {@code <=}: the comparison that must hold between the stored number and its replacement
  */
 record Mark(String table, List<String> columns, List<Object> values, String allows) {
 
@@ -31,7 +31,7 @@ record Mark(String table, List<String> columns, List<Object> values, String allo
         return jdbc.update(sql, number(), values.get(0), number()) == 1;
     }
 
-    /** The number in the table; empty if there is no row. */
+    /** Returns the stored number, or an empty list if the row does not exist. */
     List<Long> stored(JdbcOperations jdbc, String lock) {
         return jdbc.query(
                 "select " + column() + " from " + table + " where id = ?" + lock,

@@ -10,12 +10,18 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 import org.springframework.jdbc.core.JdbcOperations;
 
-/** MariaDB and MySQL. A write returns no rows there, but one number through {@code last_insert_id}. */
+/**
+ * The dialect for MariaDB and MySQL. Writes cannot return rows, but can return a single number through
+ * {@code last_insert_id}.
+ */
 record MySqlDialect() implements Dialect {
 
     private static final String CHANGES = TakeRules.changes("", "values($1)");
 
-    /** Continues the last assignment. The number is the token base if the lease is granted and no other ticket waits, and otherwise 0. */
+    /**
+     * Appended to the last assignment. Yields the token base if the lease is granted and no other ticket is waiting,
+     * and 0 otherwise.
+     */
     private static final String RETURN_TOKEN =
             " + 0 * last_insert_id(if(owner = values(owner) and next_ticket = 0 and others_wait = 0, token_base, 0))";
 
@@ -44,15 +50,14 @@ record MySqlDialect() implements Dialect {
         return "set session innodb_lock_wait_timeout = 1";
     }
 
-    /** Some modes change the meaning of the statements. ORACLE includes SIMULTANEOUS_ASSIGNMENT. */
+    /** Rejects SQL modes that change the meaning of the statements. ORACLE implies SIMULTANEOUS_ASSIGNMENT. */
     @Override
     public void requireLocks(JdbcOperations jdbc) {
         String modes = Objects.requireNonNull(jdbc.queryForObject("select @@sql_mode", String.class));
         for (String unusable : List.of("ORACLE", "SIMULTANEOUS_ASSIGNMENT", "EMPTY_STRING_IS_NULL")) {
             if (List.of(modes.split(",")).contains(unusable)) {
                 throw new IllegalStateException(
-                        "Locks do not work with the sql_mode " + unusable
-                                + ". Give them a DataSource of their own without it, and name that in coordination.jdbc.data-source.");
+                        "Locks do not work with the sql_mode " + unusable + ". Configure a separate DataSource without that mode, and set" + " coordination.jdbc.data-source to its name.");
             }
         }
     }
@@ -61,8 +66,7 @@ record MySqlDialect() implements Dialect {
     public @Nullable String durabilityWarning(JdbcOperations jdbc) {
         String flush = jdbc.queryForObject("select @@innodb_flush_log_at_trx_commit", String.class);
         return "0".equals(flush) || "2".equals(flush)
-                ? "The database may forget a granted lock in a crash, as innodb_flush_log_at_trx_commit is " + flush
-                        + ": two instances can then hold one lock. Set it to 1."
+                ? "The database may lose a granted lock in a crash because" + " innodb_flush_log_at_trx_commit is " + flush + ". Two instances could then hold the same lock. Set it to 1."
                 : null;
     }
 
@@ -88,7 +92,7 @@ record MySqlDialect() implements Dialect {
         return query(jdbc, read, LeaseRow::read);
     }
 
-    /** A scan of a small table would wait for every locked row. */
+    /** Forces the primary index, because a full scan of a small table would wait for every locked row. */
     @Override
     public String byId(String table) {
         return table + " force index (primary)";
@@ -104,7 +108,10 @@ record MySqlDialect() implements Dialect {
         return List.of("set transaction isolation level read committed", "begin");
     }
 
-    /** Only MariaDB reads the comment. MySQL can only end any idle connection, which our pool does sooner. */
+    /**
+     * Only MariaDB executes the SQL comment. MySQL has only a timeout for all idle connections, and our pool closes
+     * those earlier.
+     */
     @Override
     public String idleTransactionTimeout() {
         return "set session wait_timeout = 90 /*M! , idle_transaction_timeout = 5 */";
@@ -120,19 +127,22 @@ record MySqlDialect() implements Dialect {
         return new Sql("straight_join " + table + " " + alias + " on ").add(condition);
     }
 
-    /** An update of a missing row would lock the gap, and two transactions that then insert there would block each other. */
+    /**
+     * Uses an upsert, because updating a missing row takes a gap lock, and two transactions inserting into that gap
+     * would block each other.
+     */
     @Override
     public boolean raise(JdbcOperations jdbc, Mark mark) {
         String upsert = mark.insert("", "last_insert_id(?)")
                 + " on duplicate key update %1$s = if(%1$s %2$s values(%1$s), last_insert_id(values(%1$s)), %1$s + last_insert_id(0))"
                         .formatted(mark.column(), mark.allows());
         return lastInsertId(jdbc, new Sql(upsert, mark.values().toArray())) != 0
-                // With useAffectedRows the driver returns nothing if the row had this number already
+                // With useAffectedRows, the driver returns nothing if the row already had this number
                 || (mark.allows().equals("<=")
                         && mark.stored(jdbc, " for update").contains(mark.number()));
     }
 
-    /** Returns what a statement gave to {@code last_insert_id}; 0 if nothing. */
+    /** Runs the statement and returns the value it passed to {@code last_insert_id}, or 0 if there is none. */
     private static long lastInsertId(JdbcOperations jdbc, Sql update) {
         return Objects.requireNonNull(jdbc.execute(
                 connection -> connection.prepareStatement(update.text(), Statement.RETURN_GENERATED_KEYS),

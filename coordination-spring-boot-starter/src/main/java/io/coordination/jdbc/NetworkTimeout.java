@@ -9,17 +9,23 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Without a network timeout, a connection that was cut silently blocks its thread for ever. Not every driver has one. */
+/**
+ * Applies network timeouts to connections. Without one, a silently dropped connection blocks its thread forever. Not
+ * all drivers support them.
+ */
 public final class NetworkTimeout {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
-    /** Longer than the wait for a locked row in MariaDB, so that it mostly ends connections that were cut silently. */
+    /** Longer than MariaDB's row lock wait timeout, so that it mainly affects silently dropped connections. */
     static final Duration LONG = Duration.ofSeconds(60);
 
     private NetworkTimeout() {}
 
-    /** Runs statements on a connection of the application. It has a timeout of 60 s meanwhile, unless it has one of its own. */
+    /**
+     * Runs statements on an application connection with a temporary 60 s timeout, unless the connection already has a
+     * timeout.
+     */
     public static <T> T during(Connection connection, Supplier<T> statements) throws SQLException {
         int usual = set(connection, Math.toIntExact(LONG.toMillis()));
         if (usual != 0) {
@@ -32,12 +38,12 @@ public final class NetworkTimeout {
         }
     }
 
-    /** {@return the properties that make the driver of a URL give up a login which gets no answer} */
+    /** {@return the driver properties that set a login timeout for the given URL} */
     public static Map<String, String> ofLogin(String url) {
         return Dialect.ofUrl(url).loginTimeouts();
     }
 
-    /** Returns the timeout before. */
+    /** Sets the timeout and returns the previous value. */
     static int set(Connection connection, int millis) throws SQLException {
         if (!Dialect.of(connection).hasNetworkTimeout()) {
             return millis;
@@ -53,12 +59,12 @@ public final class NetworkTimeout {
         }
     }
 
-    /** Not every pool does this. */
+    /** Restores the timeout, because not all pools reset it. */
     static void restore(Connection connection, int millis) {
         try {
             set(connection, millis);
         } catch (SQLException broken) {
-            log.debug("A connection is broken, which its pool will find out", broken);
+            log.debug("Could not restore the network timeout of a broken connection; leaving it to the pool", broken);
         }
     }
 }

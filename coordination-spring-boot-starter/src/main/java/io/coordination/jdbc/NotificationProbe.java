@@ -10,19 +10,19 @@ import org.postgresql.PGNotification;
 import org.springframework.dao.DataAccessException;
 
 /**
- * Tests whether notifications reach a connection. Another connection sends them while this one is idle: a pooler of transactions passes
- * them on only during a statement, so it cannot pass by luck.
+ * Tests whether notifications reach a connection. They are sent from a second connection while the tested one is idle.
+ * A transaction-mode pooler forwards notifications only during a statement, so it cannot pass the test by chance.
  *
- * <p>The test has its own channel. Behind such a pooler, a LISTEN stays on a server connection that other clients get, and their drivers
- * would collect all notifications of a busy channel.
+ * <p>The test uses a dedicated channel. Behind such a pooler, a LISTEN remains active on a server connection that other
+ * clients reuse, and their drivers would accumulate all notifications of a busy channel.
  */
 final class NotificationProbe {
-    /** Each must arrive, as a pooler may lose only some. */
+    /** Every round must succeed, because a pooler may drop only some notifications. */
     private static final int ROUNDS = 3;
 
     private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(2);
 
-    /** PgBouncer logs each notification that it drops. */
+    /** Limits retries, because PgBouncer logs every notification it drops. */
     private static final long PAUSE_AFTER_FAILURE = TimeUnit.MINUTES.toNanos(1);
 
     private final OwnConnections database;
@@ -32,7 +32,7 @@ final class NotificationProbe {
     private boolean hasPassed;
     private long testedAt;
 
-    /** @param others takes the notifications of other channels that come during a test */
+    /** @param otherNotifications receives the notifications that arrive on other channels during a test */
     NotificationProbe(OwnConnections database, String address, Consumer<PGNotification> others) {
         this.database = database;
         this.channel = "coordination_probe_" + address;
@@ -82,7 +82,7 @@ final class NotificationProbe {
         long deadline = System.nanoTime() + TIMEOUT;
         boolean hasArrived = false;
         do {
-            // Zero would wait without end
+            // A timeout of zero would wait indefinitely
             long millis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));
             PGNotification[] notifications = postgres.getNotifications((int) millis);
             for (PGNotification notification : notifications == null ? new PGNotification[0] : notifications) {

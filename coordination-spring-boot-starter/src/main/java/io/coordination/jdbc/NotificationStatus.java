@@ -7,18 +7,21 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Whether notifications of PostgreSQL reach this process. They are expected to until a test fails. One thread writes, and any may read. */
+/**
+ * Tracks whether PostgreSQL notifications reach this process. Delivery is assumed to work until a test fails. Written
+ * by one thread and readable from any thread.
+ */
 final class NotificationStatus {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
-    /** Longer than a test that fails, and shorter than the timeout of a handshake. */
+    /** Longer than a failing test takes, and shorter than the handshake timeout. */
     private static final long FIRST_TEST_SECONDS = 3;
 
     private final CompletableFuture<Boolean> tested = new CompletableFuture<>();
     private final Consumer<Boolean> listener;
     private volatile boolean arrive = true;
 
-    /** The listener is told the result of each test. */
+    /** The listener is notified of the result of each test. */
     NotificationStatus(Consumer<Boolean> listener) {
         this.listener = listener;
     }
@@ -27,14 +30,17 @@ final class NotificationStatus {
         return arrive;
     }
 
-    /** Waits for the first result. If the database does not answer, there is none, and later calls do not wait again. */
+    /**
+     * Waits for the first test result. If the database does not respond, the wait times out and later calls return
+     * immediately.
+     */
     void awaitFirstTest() {
         tested.completeOnTimeout(false, FIRST_TEST_SECONDS, TimeUnit.SECONDS).join();
     }
 
     void confirm() {
         if (!arrive) {
-            log.info("Notifications of the database arrive again.");
+            log.info("Database notifications are being delivered again.");
         }
         set(true);
     }
@@ -42,14 +48,16 @@ final class NotificationStatus {
     void missing(String reason) {
         if (arrive) {
             log.info(
-                    "Notifications of the database do not arrive: {}. Waiters for locks use the links, and poll. Copies without a direct link"
-                            + " use the mailbox table.",
+                    "Database notifications are not being delivered: {}." + " Lock waiters fall back to the links and to polling." + " Instances without a direct link use the mailbox table.",
                     reason);
         }
         set(false);
     }
 
-    /** A lost connection (class 08) or a shutdown (class 57) says nothing about notifications. Any other state is a refusal. */
+    /**
+     * A lost connection (SQL state class 08) or a shutdown (class 57) does not indicate a problem with notifications.
+     * Any other state means that the server rejected them.
+     */
     void failed(SQLException failure) {
         String state = failure.getSQLState();
         if (state != null && !state.startsWith("08") && !state.startsWith("57")) {

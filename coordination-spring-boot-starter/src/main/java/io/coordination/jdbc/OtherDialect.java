@@ -3,7 +3,10 @@ package io.coordination.jdbc;
 import java.util.List;
 import org.springframework.jdbc.core.JdbcOperations;
 
-/** A database without locks and shared states. The fencing guard, the inbox and the outbox need only standard SQL. */
+/**
+ * The dialect for databases that do not support locks and shared states. The fencing guard, the inbox and the outbox
+ * still work, because they need only standard SQL.
+ */
 record OtherDialect(String product) implements Dialect {
 
     @Override
@@ -28,8 +31,6 @@ record OtherDialect(String product) implements Dialect {
 
     private IllegalStateException refusal() {
         return new IllegalStateException(
-                "Locks and shared states work on PostgreSQL, MariaDB, MySQL and H2, and not on " + product
-                        + ". Name the DataSource of such a database in coordination.jdbc.data-source, or let the instances"
-                        + " arbitrate: coordination.store=peers.");
+                "Locks and shared states work on PostgreSQL, MariaDB, MySQL and H2, but not on " + product + ". Set coordination.jdbc.data-source to the DataSource of a supported database, or let" + " the instances vote on locks with coordination.store=peers.");
     }
 }

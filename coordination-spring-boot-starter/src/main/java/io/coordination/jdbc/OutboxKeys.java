@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The keys of rows in the outbox. A key tells the cluster, and whether the message is in the log. Release 0.2 writes a UUID, and can
- * read any key. So the table needs no further column.
+ * The keys of outbox rows. A key encodes the cluster and whether the message is in the log, so the table needs no extra
+ * column. Release 0.2 writes plain UUIDs and can read any key.
  */
 final class OutboxKeys {
 
@@ -27,7 +27,7 @@ final class OutboxKeys {
         return (hasCluster ? ofCluster : "") + UUID.randomUUID();
     }
 
-    /** Keys rise with the time, so that new rows share the pages of an index. */
+    /** Keys increase over time, so that new rows share index pages. */
     String logged(long time) {
         return ofLogged
                 + HexFormat.of().toHexDigits(time)
@@ -38,7 +38,7 @@ final class OutboxKeys {
         return key.startsWith(ofLogged);
     }
 
-    /** The condition for rows of this cluster. Rows of release 0.2 belong to every cluster. */
+    /** Returns the condition that matches this cluster's rows. Rows written by release 0.2 belong to every cluster. */
     Sql isOwn() {
         return hasCluster
                 ? new Sql("(id like ? or id not like '" + "_".repeat(CLUSTER_LENGTH) + ":%')", ofCluster + "%")
@@ -49,7 +49,7 @@ final class OutboxKeys {
         return isOwn().add(" and id not like ?", ofLogged + "%");
     }
 
-    /** The key of a row after it was copied into the log. */
+    /** Returns the expression for a row's key once the row has been copied into the log. */
     Sql asLogged() {
         return new Sql("concat(cast(? as char(" + ofLogged.length() + ")), right(id, 36))", ofLogged);
     }

@@ -1,17 +1,17 @@
 package io.coordination.jdbc;
 
 /**
- * The table that keeps durable messages until they are handled.
+ * The table that stores durable messages until they are handled.
  *
- * @param name an identifier that needs no quotes, with its schema before a dot if it has one
- * @param application owner of the messages in a table that several applications use; may be empty
+ * @param name an identifier that needs no quoting, optionally qualified with a schema
+ * @param application the application that owns the messages when several applications share the table; may be empty
  */
 public record OutboxTable(String name, String application) {
 
-    /** The name of the table in the script. */
+    /** The table name used by the schema script. */
     public static final String DEFAULT_NAME = "coordination_outbox";
 
-    /** The path of the script in the jar. */
+    /** The classpath location of the schema script. */
     public static final String SCRIPT = "io/coordination/jdbc/outbox.sql";
 
     public OutboxTable {

@@ -10,16 +10,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Tells how a transaction has ended, or the part of it since a savepoint. */
+/** Reports the outcome of a transaction, or of the part of it that follows a savepoint. */
 final class Outcome implements TransactionSynchronization {
 
-    /** Spring calls a lower order first. */
+    /** Decremented for each use, because Spring calls synchronizations with a lower order first. */
     private static final AtomicInteger LAST_ORDER = new AtomicInteger();
 
     private final int order;
     private volatile @Nullable IntConsumer ended;
 
-    /** A rollback to one of them keeps what was written before it. */
+    /** Savepoints created after this object. Rolling back to one of them keeps the watched work. */
     private final Set<Object> laterSavepoints = new HashSet<>();
 
     private volatile boolean isUndone;
@@ -30,18 +30,24 @@ final class Outcome implements TransactionSynchronization {
         this.ended = ended;
     }
 
-    /** Tells whether what was just written was committed: after earlier listeners. The result removes the listener. */
+    /**
+     * Adds a listener that is called after existing listeners, with whether the work written so far was committed.
+     * Running the result removes the listener.
+     */
     static Runnable tell(Consumer<Boolean> stays) {
         return register(new Outcome(LOWEST_PRECEDENCE, status -> stays.accept(status == STATUS_COMMITTED)));
     }
 
-    /** Tells whether the transaction was committed, or may have been: before all earlier listeners. The result removes the listener. */
+    /**
+     * Adds a listener that is called before existing listeners, with whether the transaction was or may have been
+     * committed. Running the result removes the listener.
+     */
     static Runnable tellFirst(Consumer<Boolean> mayStay) {
         return register(
                 new Outcome(LAST_ORDER.decrementAndGet(), status -> mayStay.accept(status != STATUS_ROLLED_BACK)));
     }
 
-    /** Follows the present work of the transaction, without a listener. */
+    /** Tracks the outcome of the transaction's work so far, without a listener. */
     static Outcome watch() {
         Outcome outcome = new Outcome(LOWEST_PRECEDENCE, null);
         TransactionSynchronizationManager.registerSynchronization(outcome);
@@ -88,7 +94,7 @@ final class Outcome implements TransactionSynchronization {
         if (listener != null) {
             Runnable putBack = hideTransaction();
             try {
-                // Spring does not know the status if a method has joined this transaction after its commit
+                // Spring reports an unknown status if a method joined this transaction after its commit
                 boolean isOver = isCommitted && status == STATUS_UNKNOWN;
                 listener.accept(isUndone ? STATUS_ROLLED_BACK : isOver ? STATUS_COMMITTED : status);
             } finally {
@@ -97,14 +103,17 @@ final class Outcome implements TransactionSynchronization {
         }
     }
 
-    /** The resources that the ended transaction still has, by their key in Spring. */
+    /** Returns the hidden resources of the completed transaction, by their Spring resource key. */
     static Map<?, ?> hidden() {
         return TransactionSynchronizationManager.getResource(Outcome.class) instanceof Map<?, ?> hidden
                 ? hidden
                 : Map.of();
     }
 
-    /** Until all listeners were called, Spring still offers the connections of the ended transaction. A write on them may then be lost. */
+    /**
+     * Spring keeps the connections of a completed transaction bound until all listeners have run. Unbinds them
+     * temporarily, because a write on them could be lost.
+     */
     static Runnable hideTransaction() {
         Map<Object, Object> resources = Map.copyOf(TransactionSynchronizationManager.getResourceMap());
         boolean wasActive = TransactionSynchronizationManager.isActualTransactionActive();

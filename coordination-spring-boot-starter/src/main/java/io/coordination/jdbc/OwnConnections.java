@@ -25,7 +25,7 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Runs statements outside of the caller's transaction. Each is committed at once. */
+/** Runs statements outside the caller's transaction, in auto-commit mode. */
 final class OwnConnections {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
@@ -33,21 +33,24 @@ final class OwnConnections {
     private static final int ATTEMPTS = 5;
     private static final long SHORTEST_PAUSE = TimeUnit.MILLISECONDS.toNanos(2);
 
-    /** A shorter wait for a pool is usual. */
+    /** Shorter waits for a pooled connection are normal. */
     private static final long LONG_WAIT = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** Null if all connections come from {@link #dataSource}. */
     private final @Nullable DedicatedConnections dedicated;
 
-    /** Spring finds the connection of a thread by its data source. No transaction has one for this object. */
+    /**
+     * A private wrapper. Spring looks up a thread's connection by data source, and the caller's transaction is never
+     * bound to this object.
+     */
     private final DelegatingDataSource dataSource;
 
     private final Duration timeout;
 
-    /** Since when each thread waits for a connection of the data source. */
+    /** The time at which each thread started waiting for a connection from the data source. */
     private final Map<Thread, Long> waiting = new ConcurrentHashMap<>();
 
-    /** Null if the statements use no table, or the caller explains their failures. */
+    /** Null if the statements use no table or the caller translates their failures itself. */
     private final @Nullable FeatureTables tables;
 
     OwnConnections(DataSource dataSource, Duration timeout) {
@@ -62,7 +65,7 @@ final class OwnConnections {
         this.timeout = timeout;
     }
 
-    /** Repeats the statements after a deadlock and the like, so a repetition must do no harm. */
+    /** Retries the statements after transient failures such as deadlocks, so they must be idempotent. */
     <T> T run(Function<JdbcTemplate, T> statements) {
         return run(Purpose.OTHER, statements);
     }
@@ -80,13 +83,13 @@ final class OwnConnections {
         }
     }
 
-    /** As {@link #run}, with one commit for all statements. */
+    /** Like {@link #run}, but commits all statements together. */
     <T> T runInTransaction(Function<JdbcTemplate, T> statements) {
         TransactionTemplate transaction = new TransactionTemplate(new DataSourceTransactionManager(dataSource));
         return run(jdbc -> Objects.requireNonNull(transaction.execute(status -> statements.apply(jdbc))));
     }
 
-    /** As {@link io.coordination.lock.LeaseStore#bottleneck}. */
+    /** See {@link io.coordination.lock.LeaseStore#bottleneck}. */
     @Nullable
     String bottleneck() {
         long now = System.nanoTime();
@@ -98,9 +101,7 @@ final class OwnConnections {
         String pool = KnownDataSources.nameIfExhausted(Objects.requireNonNull(dataSource.getTargetDataSource()));
         return pool == null
                 ? null
-                : "The connection pool " + pool + " has had no connection for the locks for "
-                        + TimeUnit.NANOSECONDS.toMillis(waited)
-                        + " ms: it is exhausted, or cannot connect. Give the locks a DataSource of their own, and name it in coordination.jdbc.data-source.";
+                : "The connection pool " + pool + " has had no connection for the locks for " + TimeUnit.NANOSECONDS.toMillis(waited) + " ms: it is exhausted or cannot connect. Configure a separate DataSource for the" + " locks, and set coordination.jdbc.data-source to its name.";
     }
 
     private <T> T runOnce(Purpose purpose, Function<JdbcTemplate, T> statements) {
@@ -113,7 +114,7 @@ final class OwnConnections {
                     });
             return result.isPresent() ? result.get() : runInPool(statements);
         } catch (SQLException e) {
-            throw new CannotGetJdbcConnectionException("No connection outside of the caller's transaction", e);
+            throw new CannotGetJdbcConnectionException("Failed to obtain a connection outside the caller's transaction", e);
         }
     }
 
@@ -156,12 +157,12 @@ final class OwnConnections {
         }
     }
 
-    /** Not every pool does this. */
+    /** Disables auto-commit again, because not all pools reset it. */
     private static void restoreManualCommit(Connection connection) {
         try {
             connection.setAutoCommit(false);
         } catch (SQLException broken) {
-            log.debug("A connection is broken, which its pool will find out", broken);
+            log.debug("Could not restore the auto-commit mode of a broken connection; leaving it to the pool", broken);
         }
     }
 }

@@ -3,9 +3,9 @@ package io.coordination.jdbc;
 import io.coordination.lock.Permit;
 
 /**
- * The values with which a ticket searches for a permit in SQL.
+ * The SQL parameters of a ticket's search for a permit.
  *
- * @param claim for permit zero
- * @param beginningOfId as {@code TableFormat.beginningOfId} has it for the name of the lock, in hexadecimal digits
+ * @param claim the claim for permit zero
+ * @param idPrefix the hex-encoded id prefix that {@code TableFormat} computes for the lock name
  */
 record PermitClaim(Permit first, Claim claim, String beginningOfId) {}

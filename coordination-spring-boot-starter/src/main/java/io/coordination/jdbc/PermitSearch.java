@@ -22,14 +22,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcOperations;
 
 /**
- * Answers a batch of acquisitions in which some {@linkplain LeaseRequest#permit() search for a permit}. PostgreSQL finds and takes permits in one
- * statement. Other databases read the rows of the permits first. A search that loses its permit to another one begins again.
+ * Handles a batch of acquisitions in which some {@linkplain LeaseRequest#permit() search for a permit}. PostgreSQL
+ * finds and acquires permits in one statement; other databases read the permit rows first. A search that loses its
+ * permit to a concurrent search is retried.
  */
 record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<WakeUp> wakeUps) {
 
     private static final int ATTEMPTS = 4;
 
-    /** So many permits are read at first. All others are read only if none of these is available. */
+    /** The number of permits to read first. The rest are read only if none of these is available. */
     private static final int FIRST_READ = 8;
 
     List<AcquireAnswer> acquire(List<LeaseRequest> requests) {
@@ -42,7 +43,7 @@ record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<WakeUp> wak
                             .toList(),
                     answers);
         }
-        // The manager goes on with other permits
+        // The lock manager continues with other permits
         AcquireAnswer outOfAttempts = new AcquireAnswer.Busy(Duration.ZERO, null);
         return requests.stream()
                 .map(request -> answers.getOrDefault(request, outOfAttempts))
@@ -83,7 +84,7 @@ record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<WakeUp> wak
             }
         });
         if (!refused.isEmpty()) {
-            // These tickets have joined a queue
+            // The rejected tickets have joined a queue, so withdraw them
             protocol.release(jdbc, refused, wakeUps);
         }
     }

@@ -23,7 +23,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.util.ClassUtils;
 
-/** PostgreSQL. A batch travels as arrays, so its statement is prepared once for all sizes. */
+/** The dialect for PostgreSQL. Batches are passed as arrays, so one prepared statement serves all batch sizes. */
 record PostgresDialect() implements Dialect {
 
     private static final boolean HAS_DRIVER =
@@ -31,21 +31,26 @@ record PostgresDialect() implements Dialect {
 
     private static final String CHANGES = TakeRules.changes("held.", "excluded.$1");
 
-    /** These settings end with the statement's transaction, so they leave nothing behind in a pool or PgBouncer. */
+    /** These settings are local to the statement's transaction, so they do not leak into a pool or PgBouncer. */
     private static final String LOCK_TIMEOUT = "set_config('lock_timeout', '500ms', true)";
 
-    /** A crash must not undo a grant or a position, whatever the server is set to. Stronger settings stay. */
+    /**
+     * A crash must not undo a grant or a position, regardless of the server configuration. Stronger settings are kept.
+     */
     private static final String FLUSH =
             "set_config('synchronous_commit', replace(current_setting('synchronous_commit'), 'off', 'on'), true)";
 
-    /** One expression, for statements that grant locks. */
+    /** A single expression with the settings for statements that grant locks. */
     private static final String GRANT_SETTINGS = "(" + LOCK_TIMEOUT + " || " + FLUSH + ")";
 
-    /** A plan that was made for a small table is kept while the table grows. And only the index locks rows in the same order everywhere. */
+    /**
+     * Forces index scans, because a plan made for a small table stays cached as the table grows, and only an index scan
+     * locks rows in a consistent order.
+     */
     private static final String USE_INDEX =
             ", set_config('enable_seqscan', 'off', true), set_config('enable_bitmapscan', 'off', true)";
 
-    /** A later durable commit writes this one too. */
+    /** A later durable commit also flushes this commit. */
     private static final String ASYNCHRONOUS_COMMIT = ", set_config('synchronous_commit', 'off', true)";
 
     private static final String SEARCH = """
@@ -72,7 +77,7 @@ record PostgresDialect() implements Dialect {
               returning id, owner, token_base)
             select search, number, coalesce(token_base, 0), needs_rules from chosen left join taken using (id, owner)""";
 
-    /** The default of MariaDB. PostgreSQL would wait without end. */
+    /** Matches MariaDB's default. PostgreSQL would otherwise wait indefinitely. */
     private static final int LOCK_WAIT_SECONDS = 50;
 
     @Override
@@ -101,7 +106,10 @@ record PostgresDialect() implements Dialect {
         return taken.isEmpty() ? takeAll(jdbc, rules, claims) : taken;
     }
 
-    /** The usual case of a lone caller: the lock is free, and no other ticket waits. PostgreSQL sets this statement up much faster. */
+    /**
+     * The fast path for a single caller when the lock is free and has no waiters. PostgreSQL sets up this statement
+     * much faster than the batch statement.
+     */
     private List<LeaseRow> takeIfUnwanted(JdbcOperations jdbc, TakeRules rules, Claim claim) {
         String upsert = "insert into " + rules.table() + " as held " + rules.columns() + " select "
                 + rules.row("?, ?, ?, ?, ?, ?", now(), "?")
@@ -135,7 +143,9 @@ record PostgresDialect() implements Dialect {
         return jdbc.query(upsert.text(), LeaseRow::read, upsert.values());
     }
 
-    /** The statement computes the ids of the permits as {@link TableFormat} does, and only until it has found one. */
+    /**
+     * The statement computes permit ids the same way as {@link TableFormat}, and stops at the first available permit.
+     */
     @Override
     public List<FoundPermit> searchPermits(JdbcOperations jdbc, TakeRules rules, List<PermitClaim> searches) {
         List<Claim> claims = searches.stream().map(PermitClaim::claim).toList();
@@ -174,7 +184,7 @@ record PostgresDialect() implements Dialect {
         return new Sql(column + " = any(cast(? as text[]))", (Object) texts.toArray(String[]::new));
     }
 
-    /** The settings go before the statement, in the same round trip and transaction. */
+    /** Sends the settings before the statement, in the same round trip and transaction. */
     @Override
     public int update(JdbcOperations jdbc, Sql sql, Commit commit) {
         String settings = "select " + LOCK_TIMEOUT + USE_INDEX + flushing(commit);
@@ -190,7 +200,10 @@ record PostgresDialect() implements Dialect {
         return commit == Commit.DURABLE ? ", " + FLUSH : ASYNCHRONOUS_COMMIT;
     }
 
-    /** Planned anew each time, for the present size of the table. With {@code prepareThreshold=-1} the driver cannot send settings before a query. */
+    /**
+     * Replans the query each time for the current table size. With {@code prepareThreshold=-1}, the driver cannot send
+     * settings before a query.
+     */
     @Override
     public <T> List<T> query(JdbcOperations jdbc, Sql sql, RowMapper<T> mapper) {
         return jdbc.query(
@@ -221,7 +234,7 @@ record PostgresDialect() implements Dialect {
                                 && connection.unwrap(PGConnection.class).getPrepareThreshold() >= 0));
     }
 
-    /** A paused process must not keep the lock on a topic or a listener. */
+    /** A paused process must not keep holding the lock on a topic or a listener. */
     @Override
     public List<String> settings(Commit commit) {
         return List.of("select " + LOCK_TIMEOUT + USE_INDEX
@@ -275,7 +288,7 @@ record PostgresDialect() implements Dialect {
                 .add(") as found");
     }
 
-    /** The limit keeps the planner from reading the whole table for a hash join. */
+    /** The limit prevents the planner from scanning the whole table for a hash join. */
     @Override
     public Sql lookUp(String table, String alias, Sql condition) {
         return new Sql("cross join lateral (select * from " + table + " " + alias + " where ")
@@ -294,7 +307,7 @@ record PostgresDialect() implements Dialect {
                 .size();
     }
 
-    /** A statement that fails would end the transaction. */
+    /** Ignores conflicts, because a failed statement would abort the transaction. */
     @Override
     public String unlessPresent() {
         return " on conflict do nothing";

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/** Carries packets as notifications of PostgreSQL. They come on the connection that listens for wake-ups. */
+/** Sends packets as PostgreSQL notifications. They are received on the connection that listens for wake-ups. */
 final class PostgresMailbox implements Mailbox {
     private final String address = new SecureNonces().hex();
     final OwnConnections database;
 
-    /** Set by each send. An answer is then expected, so a silent connection is suspect. */
+    /** Set on every send. A response is then expected, so a lack of traffic suggests a broken connection. */
     final AtomicBoolean hasSent = new AtomicBoolean();
 
     volatile Consumer<String> receiver = text -> {};
