@@ -13,17 +13,20 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** A table with one number for each key, which only rises. It is raised in the transaction of the calling thread. Safe for any thread. */
+/**
+ * A table that stores one number per key and never lowers it. Numbers are raised in the transaction of the calling
+ * thread. Thread-safe.
+ */
 final class HighWaterMarks {
 
     /**
-     * The layout of the table, and the words for its errors.
+     * The layout of the table, and the texts used in its error messages.
      *
-     * @param application owner of the rows; empty to share them
-     * @param keys the columns of the key
-     * @param number the column of the number
-     * @param allows {@code <} or {@code <=}: how a stored number compares with one that may replace it
-     * @param advice what to do where there is no transaction
+     * @param application the application that owns the rows; empty to share them
+     * @param keys the key columns
+     * @param number the column that holds the number
+     * @param comparison {@code <} or {@code <=}: how a stored number must compare with a number that replaces it
+     * @param advice the remedy to report if no transaction is active
      */
     record Layout(
             FeatureTables table,
@@ -49,7 +52,10 @@ final class HighWaterMarks {
                 .toList();
     }
 
-    /** The first one in whose data source the calling thread has a transaction; any if it has none. */
+    /**
+     * Returns the first candidate whose data source has a transaction on the calling thread, or any candidate if there
+     * is no such transaction.
+     */
     static HighWaterMarks ofTransaction(Collection<HighWaterMarks> all) {
         return all.stream()
                 .filter(HighWaterMarks::isInTransaction)
@@ -66,7 +72,7 @@ final class HighWaterMarks {
         return transaction.runInside(statements);
     }
 
-    /** Runs statements each of which is committed at once. */
+    /** Runs statements in auto-commit mode. */
     <T> T runOutside(Function<JdbcTemplate, T> statements) {
         return transaction.runOutside(statements);
     }
@@ -76,16 +82,17 @@ final class HighWaterMarks {
     }
 
     /**
-     * Stores a number, unless the stored one does not allow it.
+     * Stores a number if the comparison with the stored number allows it.
      *
-     * @param failure begins the message of an exception
-     * @return whether it was stored
-     * @throws IllegalStateException if the calling thread is in no transaction on this data source, or the table is missing
+     * @param errorPrefix the start of any exception message
+     * @return whether the number was stored
+     * @throws IllegalStateException if the calling thread has no transaction on this data source, or the table is
+     *     missing
      */
     boolean raise(List<String> key, long number, String failure) {
         if (!isInTransaction()) {
             String reason = transaction.isAnyActive()
-                    ? "the active transaction is not one of the " + layout.user() + "'s data source"
+                    ? "the active transaction does not use the " + layout.user() + "'s data source"
                     : "no transaction is active";
             throw new IllegalStateException(failure + ": " + reason + ". " + layout.advice());
         }
@@ -107,7 +114,7 @@ final class HighWaterMarks {
         return new Mark(table(), columns, values, layout.allows());
     }
 
-    /** As {@link #raise}, in a transaction of its own that waits so long for others. */
+    /** Like {@link #raise}, but in a new transaction that waits at most {@code timeout} for other transactions. */
     void raiseOutside(List<String> key, long number, String failure, Duration patience) {
         TransactionTemplate own = new TransactionTemplate(new DataSourceTransactionManager(transaction.dataSource()));
         own.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
@@ -117,7 +124,10 @@ final class HighWaterMarks {
         });
     }
 
-    /** Whether a number that was stored is still there. The database may have rolled it back after an error that the caller has caught. */
+    /**
+     * Returns whether a previously stored number is still present. The database may have rolled it back after an error
+     * that the caller caught.
+     */
     boolean isKept(List<String> key, long number) {
         return run(jdbc -> mark(jdbc, key, number).stored(jdbc, "").contains(number));
     }

@@ -11,10 +11,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.util.ClassUtils;
 
-/** Reads how a pool of HikariCP opens its connections. A class of its own, as HikariCP is optional. */
+/**
+ * Reads the settings with which a HikariCP pool opens its connections. This is a separate class because HikariCP is
+ * optional.
+ */
 final class HikariRecipe {
 
-    /** Since HikariCP 7. */
+    /** Credentials providers exist since HikariCP 7. */
     private static final boolean HAS_PROVIDERS =
             ClassUtils.isPresent("com.zaxxer.hikari.HikariCredentialsProvider", HikariRecipe.class.getClassLoader());
 
@@ -53,7 +56,10 @@ final class HikariRecipe {
                         login.getPassword());
     }
 
-    /** Credentials that rotate come from a provider, a setter, or a subclass that overrides one of the getters. */
+    /**
+     * Returns the current credentials. Rotating credentials come from a provider, a setter, or a subclass that
+     * overrides one of the getters.
+     */
     private static Credentials credentials(HikariConfig pool) {
         HikariCredentialsProvider provider = HAS_PROVIDERS ? pool.getCredentialsProvider() : null;
         if (provider != null) {

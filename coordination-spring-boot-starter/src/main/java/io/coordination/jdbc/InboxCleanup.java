@@ -20,19 +20,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes the rows of a {@link JdbcInbox} that were not needed for seven days, by the clock of the database. The starter calls it for each such bean.
+ * Deletes the rows of a {@link JdbcInbox} that have not been needed for seven days, according to the database clock.
+ * The starter runs a cleanup for each {@code JdbcInbox} bean.
  *
- * <p>It deletes only rows whose use its cluster has recorded. So it leaves the rows of other applications, and those that only releases 0.1 and 0.2 have used. A row is needed
+ * <p>Only rows whose use this cluster has recorded are deleted. Rows of other applications, and rows that only releases
+ * 0.1 and 0.2 have used, are left in place. A row is needed
  *
  * <ul>
- *   <li>while its number changes, whichever release changes it;
- *   <li>while the outbox has messages of its sender;
- *   <li>while its sender runs, if that is a process;
- *   <li>while its receiver runs or is a listed member, if the sender is anything else, such as a durable topic.
+ *   <li>while its number keeps changing, regardless of the release that changes it;
+ *   <li>while the outbox contains messages from its sender;
+ *   <li>while its sender is running, if the sender is a process;
+ *   <li>while its receiver is running or on the member list, if the sender is anything else, such as a durable topic.
  * </ul>
  *
- * <p>Threads: any. Blocking: yes. Failure: exceptions of the database reach the caller, and a later call continues the work. Nothing happens without the table, or on
- * other databases than PostgreSQL, MariaDB, MySQL and H2.
+ * <p>Thread-safe. Calls block. Database exceptions are propagated to the caller, and a later call resumes the work. The
+ * cleanup does nothing if the table is missing, or on databases other than PostgreSQL, MariaDB, MySQL and H2.
  */
 public final class InboxCleanup {
 
@@ -43,11 +45,12 @@ public final class InboxCleanup {
     private final Supplier<List<Member>> members;
     private final List<LastUseRows> tables;
 
-    /** The rows whose use was recorded since the last sweep. */
+    /** The rows whose use has been recorded since the last sweep. */
     private final Set<UsedRow> recorded = ConcurrentHashMap.newKeySet();
 
     /**
-     * The cleanup for the instances with this application and cluster. They must share their outbox.
+     * Creates a cleanup for the instances of the given application and cluster. These instances must share their
+     * outbox.
      *
      * @param members the other instances of the cluster
      */
@@ -61,7 +64,10 @@ public final class InboxCleanup {
                 .toList();
     }
 
-    /** Records which rows the inbox has begun to use. Needs the database only if there are any. Call it every few seconds, and before the process ends. */
+    /**
+     * Records the rows that the inbox has started to use. Accesses the database only if there are such rows. Call this
+     * method every few seconds, and before shutdown.
+     */
     public void recordNewRows() {
         for (UsedRow row : List.copyOf(inbox.usedRows())) {
             if (!recorded.contains(row)) {
@@ -76,7 +82,7 @@ public final class InboxCleanup {
         }
     }
 
-    /** Records that the receiver of this inbox is back, or still runs. Call it after the start. */
+    /** Records that the receiver of this inbox has restarted or is still running. Call this method after startup. */
     public void keepOwnRows() {
         inEachTable((table, format) -> table.forEachOf(format.fit(inbox.receiver()), use -> {
             if (use.kind() == Kind.STORE) {
@@ -86,9 +92,11 @@ public final class InboxCleanup {
     }
 
     /**
-     * Keeps the rows of this receiver, and deletes those that are no longer needed. Call it about once an hour.
+     * Renews the rows of this receiver, and deletes the rows that are no longer needed. Call this method about once an
+     * hour.
      *
-     * @param outbox null if this instance has none. Then it deletes only rows whose sender is a process
+     * @param outbox the outbox, or {@code null} if this instance has none, in which case only rows whose sender is a
+     *     process are deleted
      */
     public void sweep(@Nullable Outbox outbox) {
         recorded.clear();
@@ -106,7 +114,8 @@ public final class InboxCleanup {
                 } else if (row.number() != use.number() || senders.contains(row.sender())) {
                     renew(table, use);
                 } else if (others.contains(row.receiver())) {
-                    // That instance may run an older release. Otherwise it deletes its rows of ended processes itself
+                    // That instance may be running an older release. If not, it deletes its own rows for terminated
+                    // processes
                     if (use.kind() == Kind.STORE) {
                         renew(table, use);
                     }

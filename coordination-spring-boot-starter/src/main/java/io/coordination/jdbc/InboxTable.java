@@ -1,16 +1,16 @@
 package io.coordination.jdbc;
 
 /**
- * The table of the inbox, with the last message that each subscriber has handled.
+ * The inbox table, which stores the last message that each subscriber has handled.
  *
- * @param name an identifier that needs no quotes, with its schema before a dot if it has one
+ * @param name the table name: an identifier that needs no quoting, optionally qualified with a schema
  */
 public record InboxTable(String name) {
 
-    /** The name of the table in the script. */
+    /** The table name used in the schema script. */
     public static final String DEFAULT_NAME = "coordination_inbox";
 
-    /** The path of the script in the jar. */
+    /** The classpath location of the schema script. */
     public static final String SCRIPT = "io/coordination/jdbc/inbox.sql";
 
     public InboxTable {

@@ -19,10 +19,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The cursors of durable topics in a table. Changes of a topic lock the row of its start. */
+/** Stores the cursors of durable topics in a table. A change to a topic locks the row of its start cursor. */
 final class JdbcCursors implements Cursors {
 
-    /** @param lowest the lowest position in the log, which is 0 for an unsequenced message */
+    /**
+     * A cursor with the state of its log and deliveries.
+     *
+     * @param lowest the lowest position in the log, which is 0 if a message is unsequenced
+     */
     private record Found(Cursor cursor, long now, long lowest, long first, Pending pending) {}
 
     private final DurableTables tables;
@@ -47,7 +51,7 @@ final class JdbcCursors implements Cursors {
         return byTopic(found);
     }
 
-    /** One statement, so that a listener's cursor and its deliveries are of the same moment. */
+    /** Builds a single statement, so that a listener's cursor and its deliveries are read from the same snapshot. */
     private Sql select(Dialect dialect) {
         String inLog = "(select l.log_position from " + tables.log + " l where l.topic_id = c.id";
         String firstInLog = " order by l.topic_id, l.log_position limit 1), ";
@@ -114,7 +118,7 @@ final class JdbcCursors implements Cursors {
                     Set<String> present =
                             rows.stream().map(row -> tables.id(row.cursor())).collect(Collectors.toSet());
                     Changes changes = decision.apply(progress(topic, rows));
-                    // In the order in which other statements lock these rows
+                    // Use the same order in which other statements lock these rows
                     changes.put().stream()
                             .sorted(Comparator.comparing(tables::id))
                             .forEach(cursor -> statements.execute(

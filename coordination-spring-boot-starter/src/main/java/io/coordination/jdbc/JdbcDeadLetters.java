@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The dead letters of durable topics in a table. */
+/** Stores the dead letters of durable topics in a table. */
 final class JdbcDeadLetters implements DeadLetterStore {
 
     private static final String COLUMNS =
@@ -27,7 +27,7 @@ final class JdbcDeadLetters implements DeadLetterStore {
 
     private final DurableTables tables;
 
-    /** The condition for the letters of this cluster that are not being redelivered. */
+    /** The SQL fragment that selects this cluster's dead letters that are not being redelivered. */
     private final String shown;
 
     JdbcDeadLetters(DurableTables tables) {
@@ -85,7 +85,10 @@ final class JdbcDeadLetters implements DeadLetterStore {
                 ChronoUnit.MICROS.between(Instant.EPOCH, letter.failedAt())));
     }
 
-    /** A letter must not fail for its text. PostgreSQL refuses a zero, and the table may have a small character set. */
+    /**
+     * Sanitizes the error text so that it cannot make the insert fail. PostgreSQL rejects NUL characters, and the table
+     * may use a limited character set.
+     */
     private String storable(Statements statements, String error) {
         return statements.format(tables.deadLetter).fit(error.replace('\0', ' '));
     }

@@ -19,7 +19,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The deliveries of listeners that run once for the application, in a table. */
+/** Stores the deliveries of listeners that run once per application in a table. */
 final class JdbcDeliveries implements Deliveries {
 
     private static final Duration FOR_THE_COMMIT = Duration.ofSeconds(30);
@@ -28,7 +28,7 @@ final class JdbcDeliveries implements Deliveries {
     private final CallersTransaction transaction;
     private final Supplier<PlatformTransactionManager> manager;
 
-    /** Known after the first message. */
+    /** Determined when the first message is handled. */
     private volatile boolean canPipeline;
 
     JdbcDeliveries(DurableTables tables, CallersTransaction transaction, Supplier<PlatformTransactionManager> manager) {
@@ -42,14 +42,14 @@ final class JdbcDeliveries implements Deliveries {
         return tables.id(listener.topic(), listener.name(), "", key);
     }
 
-    /** A crash of the database may lose this transaction, but not after a listener's later commit. */
+    /** A database crash may lose this transaction, but not once a listener has committed a later one. */
     @Override
     public <T> T exclusively(ListenerName listener, Function<KeyTransaction, T> steps) {
         return tables.transaction(
                 Commit.MAY_BE_LOST, statements -> steps.apply(new JdbcKeyTransaction(tables, statements, listener)));
     }
 
-    /** The delivery is deleted last. So an instance that is paused in its listener keeps no other one waiting. */
+    /** Deletes the delivery last, so that an instance that is paused in its listener does not block other instances. */
     @Override
     public boolean handle(ListenerName listener, long position, Duration timeout, Inbox.Handling call)
             throws Exception {
@@ -102,7 +102,10 @@ final class JdbcDeliveries implements Deliveries {
         }));
     }
 
-    /** Gives the connection of the transaction a network timeout until that has ended, unless it has one. */
+    /**
+     * Sets a network timeout on the transaction's connection until the transaction completes, unless the connection
+     * already has one.
+     */
     private void limitSilence(Duration timeout) {
         Object unused = new JdbcTemplate(transaction.dataSource(), true).execute((Connection connection) -> {
             int usual = NetworkTimeout.set(connection, (int) Math.min(Integer.MAX_VALUE, timeout.toMillis()));
@@ -122,15 +125,14 @@ final class JdbcDeliveries implements Deliveries {
     private void requireOwnTransaction(ListenerName listener) {
         if (!transaction.isActive()) {
             throw new IllegalStateException(
-                    "The listener \"" + listener.name()
-                            + "\" cannot run once for the application: the transaction manager"
-                            + " does not begin transactions on the data source of the outbox. Make the manager of that data source the primary one.");
+                    "The listener \"" + listener.name() + "\" cannot run once for the application: the transaction manager does not begin" + " transactions on the outbox's data source." + " Make the transaction manager of that data source the primary one.");
         }
     }
 
     /**
-     * After a deadlock that the listener has caught, MariaDB, MySQL and H2 go on in a new transaction. A row that is written before the
-     * listener runs is missing then. PostgreSQL refuses all further statements instead.
+     * Returns a check that fails if the transaction was rolled back. After a deadlock that the listener catches,
+     * MariaDB, MySQL and H2 continue in a new transaction, so a marker row written before the listener ran is missing.
+     * PostgreSQL rejects all further statements instead.
      */
     private Runnable watchForRollback(ListenerName listener) {
         if (transaction.runInside(jdbc -> Dialect.of(jdbc).failsAfterAnError())) {
@@ -142,8 +144,7 @@ final class JdbcDeliveries implements Deliveries {
         return () -> {
             if (!delete(id, 0)) {
                 throw new IllegalStateException(
-                        "The message counts as not handled by \"" + listener.name()
-                                + "\": the database has rolled back its transaction after an error that the listener has caught. Let the listener throw such errors.");
+                        "The message counts as not handled by \"" + listener.name() + "\": the database has rolled back its transaction after an error that the" + " listener caught. Let the listener propagate such errors.");
             }
         };
     }

@@ -7,14 +7,15 @@ import javax.sql.DataSource;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /**
- * The tables of durable topics, beside the table of a {@link JdbcOutbox}. Their names begin with that of the outbox. Short statements
- * use up to three connections of their own, so that a full pool delays neither leases nor heartbeats.
+ * The tables of durable topics, which are stored next to the table of a {@link JdbcOutbox} and use its name as their
+ * prefix. Short statements run on up to three dedicated connections, so that an exhausted pool delays neither leases
+ * nor heartbeats.
  *
- * <p>Threads: any.
+ * <p>Thread-safe.
  */
 public final class JdbcDurableStore implements AutoCloseable {
 
-    /** The path in the jar of the script that creates the tables. */
+    /** The classpath location of the script that creates the tables. */
     public static final String SCRIPT = "io/coordination/jdbc/durable.sql";
 
     private final DedicatedConnections connections;
@@ -22,10 +23,11 @@ public final class JdbcDurableStore implements AutoCloseable {
     private final DurableStore store;
 
     /**
-     * Opens nothing yet.
+     * Creates the store without opening a connection.
      *
-     * @param cluster instances of other clusters do not see the messages
-     * @param transactions begins the transactions of listeners that run once for the application, on the data source of the outbox
+     * @param cluster the name of the cluster; instances of other clusters do not see its messages
+     * @param transactions supplies the transaction manager for listeners that run once per application; it must use the
+     *     outbox's data source
      */
     public JdbcDurableStore(JdbcOutbox outbox, String cluster, Supplier<PlatformTransactionManager> transactions) {
         DataSource application = outbox.transaction.dataSource();
@@ -38,12 +40,15 @@ public final class JdbcDurableStore implements AutoCloseable {
                 new JdbcDeadLetters(tables));
     }
 
-    /** {@return why the tables cannot be used, and what to do; empty if they can} Throws if the database does not answer. */
+    /**
+     * {@return the reason why the tables cannot be used, with a remedy, or empty if they are usable} Throws an
+     * exception if the database does not respond.
+     */
     public Optional<String> problem() {
         return tables.problem();
     }
 
-    /** {@return the ports to the tables} */
+    /** {@return the store interfaces backed by these tables} */
     public DurableStore store() {
         return store;
     }

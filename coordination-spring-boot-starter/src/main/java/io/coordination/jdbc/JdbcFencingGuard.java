@@ -13,9 +13,9 @@ import javax.sql.DataSource;
 import org.springframework.dao.DataAccessException;
 
 /**
- * Refuses the writes of a holder whose lease has ended. It keeps the largest token seen of each resource in a table beside the
- * data, in the transaction that writes the data: a smaller token makes that transaction roll back, an equal one passes, a larger
- * one is stored when the transaction commits.
+ * Rejects writes from a holder whose lease has ended. The guard stores the highest token seen for each resource in a
+ * table next to the data, within the transaction that writes the data. A lower token causes that transaction to roll
+ * back, an equal token passes, and a higher token is stored when the transaction commits.
  *
  * <pre>{@code
  * @Transactional
@@ -25,32 +25,35 @@ import org.springframework.dao.DataAccessException;
  * }
  * }</pre>
  *
- * <p>Check before the first read on which a write depends: until the end of the transaction, other checks of the same resource
- * wait. Only the database is asked. {@link Lease#ensureHeld()} checks the lease by the clocks of this machine.
+ * <p>Call the guard before the first read on which a write depends: other checks of the same resource then wait until
+ * the transaction ends. The guard consults only the database. {@link Lease#ensureHeld()} checks the lease against the
+ * local clocks.
  *
- * <p>Threads: may be called from any thread, in the transaction of that thread. Blocking: one statement for each resource.
+ * <p>Thread-safe. A check runs in the transaction of the calling thread, and blocks for one statement per resource.
  */
 public final class JdbcFencingGuard implements Fence {
 
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-    /** One for each data source. */
+    /** One token table per data source. */
     private final List<HighWaterMarks> tokens;
 
-    /** A guard with its table under the default name, {@value FenceTable#DEFAULT_NAME}. */
+    /** Creates a guard that uses the default table, {@value FenceTable#DEFAULT_NAME}. */
     public JdbcFencingGuard(DataSource dataSource) {
         this(dataSource, new FenceTable(FenceTable.DEFAULT_NAME));
     }
 
-    /** A guard with its own table. */
+    /** Creates a guard that uses the given table. */
     public JdbcFencingGuard(DataSource dataSource, FenceTable table) {
         this(List.of(dataSource), table);
     }
 
     /**
-     * A guard for data in several databases. A check takes place in the one on which the caller has a transaction.
+     * Creates a guard for data in several databases. A check runs in the database on which the caller has a
+     * transaction.
      *
-     * @param dataSources have such a table each; if the caller has transactions on several, the first of these counts
+     * @param dataSources the data sources, each of which contains the table; if the caller has transactions on several
+     *     of them, the first is used
      */
     public JdbcFencingGuard(Collection<DataSource> dataSources, FenceTable table) {
         HighWaterMarks.Layout layout = new HighWaterMarks.Layout(
@@ -65,7 +68,9 @@ public final class JdbcFencingGuard implements Fence {
         this.tokens = HighWaterMarks.in(dataSources, layout);
     }
 
-    /** Checks the token of each resource of a lease, in the order of acquisition; see {@link #check(Resource, FencingToken)}. */
+    /**
+     * Checks the token of each resource of a lease, in acquisition order; see {@link #check(Resource, FencingToken)}.
+     */
     public void check(Lease lease) {
         for (Lease each : lease.byResource().values()) {
             check(each.resource(), each.token());
@@ -73,10 +78,12 @@ public final class JdbcFencingGuard implements Fence {
     }
 
     /**
-     * Lets the transaction go on only if no larger token has been seen for the resource.
+     * Allows the transaction to continue only if no higher token has been seen for the resource.
      *
-     * @throws StaleTokenException if there is a larger one; by Spring's rules the transaction then rolls back
-     * @throws IllegalStateException if the calling thread is in no transaction on this data source, or the table is missing
+     * @throws StaleTokenException if a higher token has been seen; under Spring's rollback rules, the transaction then
+     *     rolls back
+     * @throws IllegalStateException if the calling thread has no transaction on this data source, or the table is
+     *     missing
      */
     public void check(Resource resource, FencingToken token) {
         if (!HighWaterMarks.ofTransaction(tokens).raise(key(resource), token.value(), failure(resource))) {
@@ -85,9 +92,9 @@ public final class JdbcFencingGuard implements Fence {
     }
 
     /**
-     * {@inheritDoc} In a transaction of its own, which waits up to 5 s for transactions that have checked the resource.
+     * {@inheritDoc} Runs in a new transaction, which waits up to 5 s for transactions that have checked the resource.
      *
-     * @throws DataAccessException if those did not end in time, or the database does not answer
+     * @throws DataAccessException if those transactions do not end in time, or the database does not respond
      */
     @Override
     public void shutOut(Resource resource, FencingToken token) {
@@ -99,7 +106,7 @@ public final class JdbcFencingGuard implements Fence {
                 withoutTable.add(missing);
             }
         }
-        // Nothing is checked in a database without the table
+        // No checks can run in a database that lacks the table, so fail only if all of them lack it
         if (withoutTable.size() == tokens.size()) {
             throw withoutTable.get(0);
         }

@@ -19,56 +19,63 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Remembers which messages each subscriber has handled, in the database of the application. The last number of each sender is
- * written in the transaction in which the handler runs: however the process ends, the database has both or neither.
+ * Records in the application's database which messages each subscriber has handled. The last message number of each
+ * sender is written in the transaction in which the handler runs, so the database contains either both changes or
+ * neither, even if the process crashes.
  *
- * <p>A handler that is {@code @Transactional} takes part in that transaction, unless it asks for a new one. Work that a handler does
- * elsewhere, such as sending a mail, is not undone by a rollback, and may be repeated.
+ * <p>A {@code @Transactional} handler joins that transaction, unless it requests a new one. Work that a handler does
+ * outside the database, such as sending an email, is not undone by a rollback and may be repeated.
  *
- * <p>The record belongs to a node id: the next process of the node continues with it. While an earlier one still
- * handles a message, the later one waits for that transaction.
+ * <p>The record belongs to a node id, and the next process with that node id continues from it. If an earlier process
+ * is still handling a message, the later process waits for that transaction.
  *
- * <p>So each node id handles each message once. Several instances on one database each handle it, and so does a replacement under a new node id.
+ * <p>As a result, each node id handles each message once. Instances that share a database each handle the message, and
+ * so does a replacement instance with a new node id.
  *
- * <p>{@link InboxCleanup} deletes the rows of receivers and senders that have been gone for seven days; that can take up to fourteen. It keeps the times in further rows
- * of the table, with the receiver {@code coordination-last-use}. The starter runs it for each bean of this class. Rows that only releases 0.1 and 0.2 have used stay.
+ * <p>{@link InboxCleanup} deletes the rows of receivers and senders that have been gone for seven days; deletion can
+ * take up to fourteen days. It stores the times of last use in additional rows of the table, under the receiver
+ * {@code coordination-last-use}. The starter runs the cleanup for each bean of this class. Rows that only releases 0.1
+ * and 0.2 have used are not deleted.
  *
- * <p>Threads: any. Blocking: as long as the handler runs. Each message that is being handled has a connection.
+ * <p>Thread-safe. A call blocks while the handler runs. Each message that is being handled occupies a connection.
  */
 public final class JdbcInbox implements Inbox {
 
-    /** Bounds the memory if no cleanup takes the used rows. */
+    /** Limits memory use if no cleanup drains the used rows. */
     private static final int MAXIMUM_USED_ROWS = 10_000;
 
-    /** A row that this inbox has used, with the texts of its key. */
+    /** A row that this inbox has used, with the values of its key. */
     record UsedRow(List<String> key, ProcessId sender) {}
 
     private final InboxTable table;
     private final PlatformTransactionManager transactions;
     private final String receiver;
 
-    /** One for each data source. */
+    /** One table per data source. */
     private final List<HighWaterMarks> numbers;
 
     private final Set<UsedRow> usedRows = ConcurrentHashMap.newKeySet();
 
     /**
-     * An inbox with its table under the default name, {@value InboxTable#DEFAULT_NAME}.
+     * Creates an inbox that uses the default table, {@value InboxTable#DEFAULT_NAME}.
      *
-     * @param transactions the manager of the transactions that handlers use
-     * @param receiver node id of this instance; the same after a restart
+     * @param transactions the transaction manager that handlers use
+     * @param receiver the node id of this instance, which must stay the same across restarts
      */
     public JdbcInbox(DataSource dataSource, PlatformTransactionManager transactions, String receiver) {
         this(dataSource, transactions, receiver, new InboxTable(InboxTable.DEFAULT_NAME));
     }
 
-    /** An inbox with its own table. */
+    /** Creates an inbox that uses the given table. */
     public JdbcInbox(
             DataSource dataSource, PlatformTransactionManager transactions, String receiver, InboxTable table) {
         this(List.of(dataSource), transactions, receiver, table);
     }
 
-    /** An inbox in that of several data sources on which the manager begins transactions. */
+    /**
+     * Creates an inbox for several data sources. It uses the data source on which the transaction manager begins
+     * transactions.
+     */
     public JdbcInbox(
             Collection<DataSource> dataSources,
             PlatformTransactionManager transactions,
@@ -84,8 +91,7 @@ public final class JdbcInbox implements Inbox {
                 "last_number",
                 "<",
                 "inbox",
-                "Give the inbox the transaction manager of its data source; otherwise a message could be taken for handled"
-                        + " although what was made of it is lost.");
+                "Give the inbox the transaction manager of its data source; otherwise a message could" + " be recorded as handled although the handler's changes are lost.");
         this.numbers = HighWaterMarks.in(dataSources, layout);
     }
 
@@ -95,11 +101,12 @@ public final class JdbcInbox implements Inbox {
         try {
             Boolean handled = transaction().execute(status -> {
                 HighWaterMarks here = HighWaterMarks.ofTransaction(numbers);
-                // Before the handler, so that another process of this node waits here until this transaction has ended
+                // Raise the number before calling the handler, so that another process with this node id waits here
+                // until this transaction ends
                 boolean isNew = here.raise(
                         key,
                         message.number(),
-                        "The message " + message + " cannot be taken once by \"" + subscriber + "\"");
+                        "The message " + message + " cannot be handled exactly once by \"" + subscriber + "\"");
                 if (isNew) {
                     HandlingFailedException.run(handling);
                     ensureKept(here, key, message, subscriber);
@@ -118,7 +125,8 @@ public final class JdbcInbox implements Inbox {
     @Override
     public void forget(ProcessId sender) {
         String find = "select id from " + table.name() + " where receiver = ? and sender = ? order by id";
-        // By id: a delete that scans the table would wait for the rows of all running handlers in MariaDB and MySQL
+        // Delete by id: on MariaDB and MySQL, a delete that scans the table would wait for the rows of all running
+        // handlers
         String delete = "delete from " + table.name() + " where id = ?";
         transaction()
                 .executeWithoutResult(status -> inTransaction(jdbc -> {
@@ -144,7 +152,7 @@ public final class JdbcInbox implements Inbox {
         return numbers;
     }
 
-    /** The cleanup removes the rows that it has seen. */
+    /** Returns the live set of used rows. The cleanup removes the rows that it has processed. */
     Set<UsedRow> usedRows() {
         return usedRows;
     }
@@ -153,7 +161,10 @@ public final class JdbcInbox implements Inbox {
         return HighWaterMarks.ofTransaction(numbers).run(statement);
     }
 
-    /** That of the caller, or a new one: after a commit Spring would still join the ended transaction, and could lose what is written then. */
+    /**
+     * Returns a template that joins the caller's transaction if it is active, and otherwise starts a new one. After a
+     * commit, Spring would still join the completed transaction, and the writes could be lost.
+     */
     private TransactionTemplate transaction() {
         TransactionTemplate transaction = new TransactionTemplate(transactions);
         if (numbers.stream().noneMatch(HighWaterMarks::isInTransaction)) {
@@ -162,7 +173,7 @@ public final class JdbcInbox implements Inbox {
         return transaction;
     }
 
-    /** The database may have rolled back the transaction after an error that the handler has caught. */
+    /** Fails if the database has rolled back the transaction after an error that the handler caught. */
     private static void ensureKept(HighWaterMarks numbers, List<String> key, MessageId message, String subscriber) {
         DataAccessException refusal = null;
         try {
@@ -173,9 +184,7 @@ public final class JdbcInbox implements Inbox {
             refusal = e;
         }
         throw new IllegalStateException(
-                "The message " + message + " counts as not handled by \"" + subscriber
-                        + "\": the database has rolled back its transaction after an error that the handler has caught. Let the"
-                        + " handler throw such errors, or let it prevent them.",
+                "The message " + message + " counts as not handled by \"" + subscriber + "\": the database has rolled back its transaction after an error that the handler" + " caught. Let the handler propagate such errors, or prevent them.",
                 refusal);
     }
 }

@@ -25,12 +25,16 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowCallbackHandler;
 
 /**
- * Keeps each job in one row of PostgreSQL, MariaDB, MySQL or H2, outside of the caller's transaction. Changes that arrive during a call share the next
- * one. A call throws {@link UnusableTableException} if the table is missing.
+ * Stores each job in one row of a PostgreSQL, MariaDB, MySQL or H2 table, outside the caller's transaction. Changes
+ * that arrive during a database call are batched into the next call. A call throws {@link UnusableTableException} if
+ * the table is missing.
  */
 public final class JdbcJobStore implements JobStore {
 
-    /** The table is missing, or the user may not use it. The message has the remedy. */
+    /**
+     * Thrown if the table is missing or the database user lacks the privileges to use it. The message includes the
+     * remedy.
+     */
     public static final class UnusableTableException extends IllegalStateException {
 
         private static final long serialVersionUID = 1L;
@@ -51,7 +55,7 @@ public final class JdbcJobStore implements JobStore {
 
     private volatile @Nullable TableFormat format;
 
-    /** A call fails if the database has not answered after {@code timeout}. */
+    /** Creates a store whose calls fail if the database does not respond within {@code timeout}. */
     public JdbcJobStore(DataSource dataSource, JobTable table, Duration timeout) {
         this.tables = new FeatureTables(table.name(), JobTable.DEFAULT_NAME);
         this.database = new OwnConnections(dataSource, timeout, tables);
@@ -63,7 +67,7 @@ public final class JdbcJobStore implements JobStore {
         return run(jdbc -> {
             Map<String, String> byId = byId(jdbc, jobs);
             Dialect dialect = format(jdbc).dialect();
-            // The first part has the time also if no job is stored
+            // The left join returns the database time even if no job is stored
             Sql sql = new Sql("select job.id, job.version, job.state, clock.micros from (select " + dialect.now()
                             + " as micros) clock left join " + table.name() + " job on ")
                     .add(dialect.in("job.id", List.copyOf(byId.keySet())));
@@ -101,13 +105,16 @@ public final class JdbcJobStore implements JobStore {
         return batches.send(changes);
     }
 
-    /** Changes nothing, but throws as a write does if the user lacks the right to it. */
+    /**
+     * Checks the write privileges without changing anything. Throws the same exception as a write if the database user
+     * lacks them.
+     */
     public void checkWrites() {
         int unused = run(jdbc -> jdbc.update("update " + table.name() + " set version = version where id = ''")
                 + jdbc.update("insert into " + table.name() + " select * from " + table.name() + " where id = ''"));
     }
 
-    /** All instances write their rows in one order, so their transactions do not deadlock. */
+    /** Writes a batch. All instances write their rows in the same order, so that their transactions cannot deadlock. */
     private Function<List<Change>, Set<String>> write(List<List<Change>> requests) {
         List<Change> all = requests.stream()
                 .flatMap(List::stream)

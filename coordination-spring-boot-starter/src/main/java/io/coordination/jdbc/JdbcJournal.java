@@ -24,17 +24,18 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /**
- * The journal of durable operations, in the database of the application's transactions. It uses up to three connections of its own, so that a full
- * pool delays neither intents nor its lease. Concurrent calls of one kind share a statement.
+ * Stores the journal of durable operations in the database that the application's transactions use. The journal uses up
+ * to three dedicated connections, so that an exhausted pool delays neither intents nor its lease. Concurrent calls of
+ * the same kind are batched into one statement.
  *
- * <p>Threads: any.
+ * <p>Thread-safe.
  */
 public final class JdbcJournal implements Journal, AutoCloseable {
 
     private static final int BATCH_SIZE = 200;
     private static final int READ_BATCH_SIZE = 32;
 
-    /** A batch of large values must fit into one packet of MariaDB. */
+    /** A batch of large values must fit into one MariaDB packet. */
     private static final int BYTES_IN_BATCH = 8 << 20;
 
     private final DedicatedConnections connections;
@@ -49,7 +50,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
     private final Batches<JournalInserts.Owned, String> intents;
     private final Batches<End, End> successes;
 
-    /** Apart from the successes, as they may wait for the transaction of a paused owner. */
+    /** Batched separately from successes, because aborts may wait for the transaction of a paused owner. */
     private final Batches<End, End> aborts;
 
     private final Batches<JournalQueries.Range, List<StoredStep>> reads;
@@ -60,9 +61,10 @@ public final class JdbcJournal implements Journal, AutoCloseable {
     private final Batches<String, Boolean> probes;
 
     /**
-     * Opens nothing yet.
+     * Creates the journal without opening a connection.
      *
-     * @param transactions gets a listener if its commits can carry a verdict; null if the application has no single manager
+     * @param transactions the transaction manager, on which a listener is registered if its commits can include the
+     *     outcome of a step; {@code null} if the application has no unique transaction manager
      */
     public JdbcJournal(
             DataSource dataSource,
@@ -109,7 +111,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
      * Checks the database and the tables.
      *
      * @throws IllegalStateException if they cannot be used
-     * @throws DataAccessException if the database does not answer
+     * @throws DataAccessException if the database does not respond
      */
     public void check() {
         tables.check();

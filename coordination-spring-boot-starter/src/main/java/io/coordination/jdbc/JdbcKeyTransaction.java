@@ -13,7 +13,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A transaction on the keys of one listener. It locks the row of the listener's cursor, and writes other rows only by their ids. */
+/**
+ * A transaction on the keys of one listener. It locks the row of the listener's cursor, and writes other rows only by
+ * id.
+ */
 final class JdbcKeyTransaction implements KeyTransaction {
 
     private final DurableTables tables;
@@ -40,7 +43,7 @@ final class JdbcKeyTransaction implements KeyTransaction {
         List<KeyRow> named = keys.isEmpty() ? List.of() : keyRows(dialect.in("k.id", keys));
         List<KeyRow> first =
                 keyRows(new Sql("k.listener_id = ? order by k.listener_id, k.due_at limit ?", listenerId, earliest));
-        // Where statements go out one by one, the cursor is known by now
+        // If statements are sent one at a time instead of pipelined, the cursor has already been read
         Sql after = cursor.isEmpty()
                 ? new Sql("(select log_position from " + tables.cursor + " where id = ?)", listenerId)
                 : new Sql("?", cursor.get(0));

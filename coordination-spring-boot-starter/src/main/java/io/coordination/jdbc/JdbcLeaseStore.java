@@ -33,13 +33,15 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
- * Keeps leases in a database: PostgreSQL, MariaDB, MySQL or H2. Any number of leases are taken and released in one statement each, outside of the caller's transaction. Only the
- * clock of the database counts. After a fail-over it must be about the same. Give it {@link DedicatedConnections}, so that it never waits for the pool of the application.
+ * Stores leases in a PostgreSQL, MariaDB, MySQL or H2 database. A single statement acquires or releases any number of
+ * leases, outside the caller's transaction. Only the database clock is used, so it must be about the same after a
+ * failover. Use {@link DedicatedConnections} so that the store never waits for the application's pool.
  *
- * <p>The row of a released lock stays for a day, and its next token is larger. Without a row, tokens begin at the clock; see {@link #sweep}.
+ * <p>The row of a released lock is kept for a day, and the next token of that lock is higher. If there is no row,
+ * tokens start at the current time; see {@link #sweep}.
  *
- * <p>Threads: any. Blocking: until there is a connection and the database has answered. Failure: statements are repeated after a deadlock and the like; other
- * exceptions of the database reach the caller.
+ * <p>Thread-safe. A call blocks until a connection is available and the database has responded. Statements are retried
+ * after a deadlock or a similar failure; other database exceptions are propagated to the caller.
  */
 public final class JdbcLeaseStore implements BlockingLeaseStore {
 
@@ -49,7 +51,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     private final LockTable table;
     private final @Nullable SharedWakeUps wakeUps;
 
-    /** Null unless outsiders can read the wake-ups. */
+    /** Null unless third parties can read the wake-ups. */
     private final @Nullable WakeUpEncryption encryption;
 
     private final FailureIsolation isolation;
@@ -57,10 +59,10 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     private volatile boolean isDurable;
 
     /**
-     * A store with its own table.
+     * Creates a store that uses the given table.
      *
-     * @param patience how long a statement may take
-     * @param wakeUps tells waiters of a release; null if they have to ask again and again
+     * @param timeout the maximum duration of a statement
+     * @param wakeUps notifies waiters of a release, or {@code null} if waiters must poll
      */
     public JdbcLeaseStore(DataSource dataSource, LockTable table, Duration patience, @Nullable SharedWakeUps wakeUps) {
         this.database = new OwnConnections(dataSource, patience, FeatureTables.of(table));
@@ -71,10 +73,10 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     }
 
     /**
-     * Checks that locks work on the database of a connection. It needs no table.
+     * Checks that the database behind a connection supports locks. The table does not need to exist.
      *
-     * @throws IllegalStateException if they do not
-     * @throws SQLException if the database does not answer
+     * @throws IllegalStateException if locks are not supported
+     * @throws SQLException if the database does not respond
      */
     public static void checkDatabase(Connection connection) throws SQLException {
         JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
@@ -85,16 +87,16 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     }
 
     /**
-     * Checks that the table is there.
+     * Checks that the table exists.
      *
-     * @throws IllegalStateException if it is not, or locks do not work on this database
-     * @throws SQLException if the database does not answer
+     * @throws IllegalStateException if the table is missing, or the database does not support locks
+     * @throws SQLException if the database does not respond
      */
     public void check() throws SQLException {
         try {
             Object unused = database.run(jdbc -> protocol(jdbc).rows().read(jdbc, List.of("")));
         } catch (DataAccessException e) {
-            // Also what the server says when the connection is made, such as that there is no such database
+            // This also covers errors that the server reports while connecting, such as an unknown database
             RuntimeException explained = FeatureTables.of(table).refusal(e, "");
             if (explained == e && e.getCause() instanceof SQLException cause) {
                 throw cause;
@@ -150,7 +152,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
         return database.bottleneck();
     }
 
-    /** Asks the database until it has once said that its commits are durable. */
+    /** Queries the database on each call until it has reported that its commits are durable. */
     @Override
     public @Nullable String warning() {
         if (isDurable) {
@@ -163,9 +165,9 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     }
 
     /**
-     * {@return those of these locks that are free} One statement for each thousand.
+     * {@return the given locks that are currently free} Runs one statement per 1,000 locks.
      *
-     * @throws SQLException if the database does not answer
+     * @throws SQLException if the database does not respond
      */
     public List<Resource> free(List<Resource> awaited) throws SQLException {
         if (awaited.isEmpty()) {
@@ -178,12 +180,12 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     }
 
     /**
-     * Removes the rows of locks that were not held for some time. The next token of such a lock is the present time. That is larger than all before, unless the
-     * clock of the database is set back by more than {@code age}.
+     * Deletes the rows of locks that have not been held for some time. The next token of such a lock is the current
+     * time, which is higher than all earlier tokens unless the database clock is set back by more than {@code age}.
      *
-     * @param age since they were last held
-     * @return the number of rows
-     * @throws SQLException if the database does not answer
+     * @param age the minimum time since a lock was last held
+     * @return the number of deleted rows
+     * @throws SQLException if the database does not respond
      */
     public int sweep(Duration age) throws SQLException {
         int swept = 0;
@@ -214,13 +216,17 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
         return waking((jdbc, toSend) -> protocol(jdbc).release(jdbc, releases, toSend));
     }
 
-    /** Sends the wake-ups after the connection is given back, as sending may need one. */
+    /**
+     * Runs the statements, and sends the wake-ups after the connection has been released, because sending may need a
+     * connection too.
+     */
     private <T> T waking(BiFunction<JdbcTemplate, Set<WakeUp>, T> statements) {
         Set<WakeUp> toSend = new LinkedHashSet<>();
         try {
             return database.run(jdbc -> {
                 if (encryption != null) {
-                    // Before a ticket is in a row, so that this process can read the wake-up for it
+                    // Read the key before a ticket is written to a row, so that this process can decrypt the wake-up
+                    // for that ticket
                     encryption.readKeyIfNeeded(jdbc);
                 }
                 return statements.apply(jdbc, toSend);
@@ -244,7 +250,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
                         .filter(resource -> blocked.contains(rows.id(resource)))
                         .collect(Collectors.toSet());
             } catch (BadSqlGrammarException beforeSkipLocked) {
-                // MariaDB before 10.6 and MySQL before 8
+                // MariaDB before 10.6 and MySQL before 8 do not support SKIP LOCKED
                 return Set.of();
             }
         });

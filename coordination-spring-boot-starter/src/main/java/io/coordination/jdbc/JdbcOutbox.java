@@ -28,13 +28,15 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Keeps durable messages in the database of the application: PostgreSQL, MariaDB, MySQL or H2. A message is written in the transaction of its caller.
+ * Stores durable messages in the application's PostgreSQL, MariaDB, MySQL or H2 database. A message is written in the
+ * caller's transaction.
  *
- * <p>Threads: any. Blocking: one or two statements. Rows are found by their primary key, so that no transaction of the application waits for them.
+ * <p>Thread-safe. A call blocks for one or two statements. Rows are accessed by primary key, so that no application
+ * transaction has to wait for them.
  */
 public final class JdbcOutbox implements Outbox {
 
-    /** For the statements outside of the caller's transaction. */
+    /** The network timeout for statements outside the caller's transaction. */
     private static final Duration NETWORK_TIMEOUT = Duration.ofSeconds(15);
 
     final CallersTransaction transaction;
@@ -46,12 +48,14 @@ public final class JdbcOutbox implements Outbox {
     private final HybridClock order = new HybridClock();
     private volatile long size;
 
-    /** An outbox in the data source of the publishing transactions. It takes over the messages of every cluster. */
+    /**
+     * Creates an outbox in the data source of the publishing transactions. It takes over the messages of every cluster.
+     */
     public JdbcOutbox(DataSource dataSource, OutboxTable table) {
         this(dataSource, table, "");
     }
 
-    /** An outbox that takes over only the messages of its cluster, and those that name none. */
+    /** Creates an outbox that takes over only the messages of the given cluster, and messages without a cluster. */
     public JdbcOutbox(DataSource dataSource, OutboxTable table, String cluster) {
         this.transaction = new CallersTransaction(dataSource, FeatureTables.of(table));
         this.own = new OwnConnections(dataSource, NETWORK_TIMEOUT, FeatureTables.of(table));
@@ -68,11 +72,14 @@ public final class JdbcOutbox implements Outbox {
         return row;
     }
 
-    /** Returns whether the calling thread has a transaction, and throws if that cannot write here. */
+    /**
+     * Returns whether the calling thread has a transaction, and throws an exception if that transaction cannot write to
+     * the outbox.
+     */
     boolean requireWritable(String topic) {
         boolean isInside = transaction.isActive();
         if (!isInside && transaction.isAnyActive()) {
-            throw refusal(topic, "the active transaction is not one of the outbox's data source");
+            throw refusal(topic, "the active transaction does not use the outbox's data source");
         }
         if (isInside && TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
             throw refusal(topic, "the active transaction is read-only");
@@ -80,7 +87,7 @@ public final class JdbcOutbox implements Outbox {
         return isInside;
     }
 
-    /** Rises with each call. */
+    /** Returns a timestamp that increases with each call. */
     long nextTime() {
         return order.next(clock.now().micros());
     }
@@ -107,7 +114,7 @@ public final class JdbcOutbox implements Outbox {
 
     @Override
     public Set<String> claim(List<Row> messages, ProcessId owner, List<MessageId> ids) {
-        // The former owner may still run, and have numbered a message since it was read
+        // The former owner may still be running, and may have numbered a message since it was read
         String claim = "update " + table.name() + " set owner = ?, sender = ?, message_number = ?"
                 + " where id = ? and owner = ? and coalesce(message_number, 0) = ?";
         List<Object[]> values = IntStream.range(0, messages.size())
@@ -121,8 +128,8 @@ public final class JdbcOutbox implements Outbox {
                 if (changed[i] > 0) {
                     claimed.add(messages.get(i).key());
                 } else {
-                    // A driver may report no counts for a batch, and an earlier attempt may have been committed
-                    // unnoticed
+                    // A driver may not report update counts for a batch, and an earlier attempt may have committed
+                    // without confirmation
                     unsure.put(messages.get(i).key(), ids.get(i));
                 }
             }
@@ -131,7 +138,7 @@ public final class JdbcOutbox implements Outbox {
         }));
     }
 
-    /** Returns the keys of the rows that have this owner and these ids. */
+    /** Returns the keys of the rows that have the given owner and message ids. */
     private List<String> withIds(JdbcTemplate jdbc, ProcessId owner, Map<String, MessageId> ids) {
         Sql sql = new Sql(
                         "select id, sender, message_number from " + table.name()
@@ -221,8 +228,7 @@ public final class JdbcOutbox implements Outbox {
     }
 
     private static IllegalStateException refusal(String topic, String reason) {
-        return new IllegalStateException("A message to the topic \"" + topic + "\" cannot be written into the outbox: "
-                + reason + ". Publish it in a transaction that writes there, or in none.");
+        return new IllegalStateException("A message to the topic \"" + topic + "\" cannot be written into the outbox: " + reason + ". Publish it in a read-write transaction on the outbox's data source, or outside any" + " transaction.");
     }
 
     <T> T explained(Supplier<@Nullable T> statements) {

@@ -14,8 +14,9 @@ import org.springframework.dao.support.DataAccessUtils;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Registers processes in the table of locks, so that applications need no migration. Their rows have no owner, and ids that no lock has.
- * So have the rows of reserved node ids. Rows of killed processes are removed with those of old locks.
+ * Registers processes in the lock table, so that applications need no schema migration. Registration rows have no
+ * owner, and their ids never collide with the id of a lock. The same applies to the rows of reserved node ids. Rows of
+ * killed processes are deleted together with the rows of old locks.
  */
 public final class JdbcRegistry implements Registry, NodeIdReservations {
     private static final int SCOPE_DIGITS = 24;
@@ -24,10 +25,16 @@ public final class JdbcRegistry implements Registry, NodeIdReservations {
     private final String table;
     private final RegistrationReader reader;
 
-    /** The ids of this cluster begin with this and a 5, which is between 0 and 9 in every collation. */
+    /**
+     * The row ids of this cluster start with this prefix followed by a 5, which sorts between 0 and 9 in every
+     * collation.
+     */
     private final String scope;
 
-    /** Processes find each other if the application of their table and their cluster are the same. */
+    /**
+     * Creates a registry. Processes discover each other if their tables name the same application and their clusters
+     * are the same.
+     */
     public JdbcRegistry(DataSource dataSource, LockTable table, String cluster, Duration patience) {
         this.database = new OwnConnections(dataSource, patience, FeatureTables.of(table));
         this.table = table.name();
@@ -72,7 +79,7 @@ public final class JdbcRegistry implements Registry, NodeIdReservations {
 
     @Override
     public List<Entry> list() {
-        // A migration may have made the columns wider
+        // A migration may have widened the columns
         int cut = RegistrationReader.MAXIMUM_LENGTH + 1;
         return reader.read(database.run(jdbc -> jdbc.query(
                 "select left(id, 64), left(next_owner, " + cut + "), left(lock_key, " + cut
@@ -90,7 +97,7 @@ public final class JdbcRegistry implements Registry, NodeIdReservations {
     public Reservation reserve(String nodeId, String claimant, Duration lifetime) {
         String id = reservationRow(nodeId);
         long micros = Sql.micros(lifetime);
-        // If two insert the row at once, the statements of the second are repeated
+        // If two instances insert the row concurrently, the statements of the second are retried
         return database.run(jdbc -> {
             String now = Dialect.of(jdbc).now();
             jdbc.update(

@@ -19,27 +19,29 @@ import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Keeps shared states in a database: PostgreSQL, MariaDB, MySQL or H2. Within a transaction on this data source a change is part of it. Everywhere else a change is
- * committed at once, on a connection of its own: also after the commit of a transaction, if its manager has an {@link EndedTransactions}.
+ * Stores shared states in a PostgreSQL, MariaDB, MySQL or H2 database. A change made within a transaction on this data
+ * source is part of that transaction. Any other change is committed immediately on a separate connection. This includes
+ * a change made after a transaction has committed, if its transaction manager has an {@link EndedTransactions}.
  *
- * <p>Threads: any. Blocking: one statement for each write, and until other transactions that have changed the same state have ended.
+ * <p>Thread-safe. Each write runs one statement, and blocks until other transactions that have changed the same state
+ * have ended.
  */
 public final class JdbcStateStore implements SharedStateStore {
 
     private final CallersTransaction transaction;
     private final StateTable table;
 
-    /** Whether each write is committed at once, also within a transaction of the caller. */
+    /** Whether each write is committed immediately, even if the caller has a transaction. */
     private final boolean isOutside;
 
     private volatile @Nullable TableFormat format;
 
-    /** A store with its table under the default name, {@value StateTable#DEFAULT_NAME}. */
+    /** Creates a store that uses the default table, {@value StateTable#DEFAULT_NAME}. */
     public JdbcStateStore(DataSource dataSource) {
         this(dataSource, new StateTable(StateTable.DEFAULT_NAME));
     }
 
-    /** A store with its own table. */
+    /** Creates a store that uses the given table. */
     public JdbcStateStore(DataSource dataSource, StateTable table) {
         this(
                 new CallersTransaction(dataSource, new FeatureTables(table.name(), StateTable.DEFAULT_NAME)),
@@ -105,7 +107,7 @@ public final class JdbcStateStore implements SharedStateStore {
             return run(jdbc -> write(jdbc, machine, key, expected, next) == 1);
         } catch (DataAccessException e) {
             if (SqlErrors.isBusy(e) && !isInTransaction()) {
-                // Nothing was written, and another transaction has changed the row, or is about to
+                // Nothing was written: another transaction has changed the row or is about to change it
                 return false;
             }
             throw e;

@@ -16,7 +16,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The log of durable topics in a table. A row has the position 0 until it is sequenced, under the lock on the head of its topic. */
+/**
+ * Stores the log of durable topics in a table. A row has position 0 until it is sequenced, which happens under the lock
+ * on the head of its topic.
+ */
 final class JdbcTopicLog implements TopicLog {
 
     private final DurableTables tables;
@@ -72,7 +75,7 @@ final class JdbcTopicLog implements TopicLog {
         foreign.adopt(owner, onlyLogged);
     }
 
-    /** It has the reserved connection, as every message waits for it. */
+    /** Uses the reserved connection, because every message waits for sequencing. */
     @Override
     public int sequence(String topic, int maximum) {
         String topicId = tables.topicId(topic);
@@ -144,7 +147,7 @@ final class JdbcTopicLog implements TopicLog {
                 .findFirst();
     }
 
-    /** By id: deleting a range would wait for the uncommitted row beside it on MariaDB and MySQL. */
+    /** Deletes by id: on MariaDB and MySQL, a range delete would wait for an adjacent uncommitted row. */
     @Override
     public int delete(String topic, long upTo, int maximum) {
         Sql find = new Sql(

@@ -3,15 +3,15 @@ package io.coordination.jdbc;
 /**
  * The table of scheduled jobs.
  *
- * @param name an identifier that needs no quotes, with its schema before a dot if it has one
- * @param application owner of the jobs in a table that several applications use; may be empty
+ * @param name the table name: an identifier that needs no quoting, optionally qualified with a schema
+ * @param application the application that owns the jobs if several applications share the table; may be empty
  */
 public record JobTable(String name, String application) {
 
-    /** The name of the table in the script. */
+    /** The table name used in the schema script. */
     public static final String DEFAULT_NAME = "coordination_job";
 
-    /** The path of the script in the jar. */
+    /** The classpath location of the schema script. */
     public static final String SCRIPT = "io/coordination/jdbc/job.sql";
 
     public JobTable {

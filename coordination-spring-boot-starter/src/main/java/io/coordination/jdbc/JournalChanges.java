@@ -15,12 +15,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** Updates and deletes rows of the journal, only by their ids. */
+/** Updates and deletes journal rows, always by id. */
 record JournalChanges(JournalTables tables, Duration retention) {
 
     private static final int PART_SIZE = 1_000;
 
-    /** A compare-and-set on a root. */
+    /** A compare-and-set on a root step. */
     record Replacement(String rootId, Progress expected, Progress next) {}
 
     static <T> List<List<T>> parts(List<T> all) {
@@ -45,7 +45,7 @@ record JournalChanges(JournalTables tables, Duration retention) {
         });
     }
 
-    /** Returns whether each was applied. */
+    /** Applies the replacements, and returns a function that reports whether each was applied. */
     Function<Replacement, Boolean> replace(List<Replacement> batch) {
         Function<Statements, IdentityHashMap<Replacement, AtomicInteger>> body = statements -> {
             IdentityHashMap<Replacement, AtomicInteger> counts = new IdentityHashMap<>();
@@ -134,7 +134,7 @@ record JournalChanges(JournalTables tables, Duration retention) {
         parts(ids).forEach(part -> statements.execute(DurableTables.delete(statements.dialect, table, part)));
     }
 
-    /** Returns whether more may be left. */
+    /** Deletes expired rows, and returns whether more may remain. */
     boolean cleanUp() {
         String scope = tables.rows.scope;
         List<String> expired = tables.query(

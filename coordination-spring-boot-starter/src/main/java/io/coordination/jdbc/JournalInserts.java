@@ -17,17 +17,20 @@ import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Inserts intents and ends. Their unique keys decide between instances. Callers wait for these, so they may use the reserved connection. */
+/**
+ * Inserts intents and end records. Their unique keys resolve races between instances. Callers wait for these inserts,
+ * so the inserts may use the reserved connection.
+ */
 record JournalInserts(JournalTables tables) {
 
     /** An intent with the process that runs it. */
     record Owned(Intent intent, String owner) {}
 
-    /** Returns for each intent the step that has its operation id. */
+    /** Inserts the intents, and returns a function that maps each intent to the step that holds its operation id. */
     Function<Owned, String> begin(List<Owned> batch) {
         JournalRows rows = tables.rows;
         Function<Statements, Map<String, String>> body = statements -> {
-            // In the same order on all instances, so that two batches cannot deadlock
+            // Use the same order on all instances, so that two batches cannot deadlock
             Map<String, List<Object>> steps = new TreeMap<>();
             batch.forEach(
                     each -> steps.putIfAbsent(rows.callId(each.intent()), rows.ofStep(each.intent(), each.owner())));
@@ -67,14 +70,14 @@ record JournalInserts(JournalTables tables) {
                         statements.dialect, tables.lock + " (id, scope_id, lock_id, root_id, lock_name)", part));
             }
         } catch (DuplicateKeyException repeated) {
-            // An earlier call has committed this intent with all its locks
+            // An earlier call has already committed this intent with all its locks
             if (batch.size() > 1) {
                 throw repeated;
             }
         }
     }
 
-    /** Returns for each end the one that its step has. */
+    /** Inserts the end records, and returns a function that maps each of them to the record stored for its step. */
     Function<End, End> end(Purpose purpose, List<End> batch) {
         Map<String, End> given = new TreeMap<>();
         batch.forEach(end -> given.putIfAbsent(end.stepId(), end));
@@ -99,7 +102,10 @@ record JournalInserts(JournalTables tables) {
                 (row, index) -> Map.entry(row.getString(1), Objects.requireNonNull(JournalRows.end(row)))));
     }
 
-    /** Waits for a transaction that has inserted the end, and leaves nothing behind. Throws if that takes too long. */
+    /**
+     * Waits for any transaction that has inserted the step's end record, without leaving a row behind. Throws an
+     * exception on timeout.
+     */
     void awaitEnd(String stepId) {
         boolean unused = tables.transaction(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
             try {
@@ -113,7 +119,7 @@ record JournalInserts(JournalTables tables) {
         });
     }
 
-    /** Returns false if the step has an end. */
+    /** Inserts the end record in the given transaction. Returns false if the step already has one. */
     boolean endIn(JdbcTemplate transaction, End end) {
         try {
             Sql insert = insertOf(end).add(Dialect.of(transaction).unlessPresent());
@@ -123,7 +129,7 @@ record JournalInserts(JournalTables tables) {
         }
     }
 
-    /** Fails if the step has an end. */
+    /** Returns an insert that fails if the step already has an end record. */
     Sql insertOf(End end) {
         return new Sql(
                 "insert into " + endTable() + " values (?, ?, ?, ?)",
@@ -135,9 +141,9 @@ record JournalInserts(JournalTables tables) {
     }
 
     /**
-     * Inserts the rows whose keys are free. Returns the value that each key has afterwards.
+     * Inserts the rows whose keys do not exist yet, and returns the resulting value of each key.
      *
-     * @param stored reads the values of the keys that have a row
+     * @param stored reads the values of the keys that already have a row
      */
     private static <V> Map<String, V> insert(
             Statements statements,
@@ -147,7 +153,7 @@ record JournalInserts(JournalTables tables) {
             Supplier<Map<String, V>> stored) {
         Map<String, List<Object>> missing = new TreeMap<>(rows);
         Map<String, V> values = new HashMap<>();
-        // A row that was in the way may be deleted before it is read
+        // A conflicting row may be deleted before it can be read
         for (int round = 0; round < 5 && !missing.isEmpty(); round++) {
             if (insertsAll(statements, into, List.copyOf(missing.values()))) {
                 missing.keySet().forEach(key -> values.put(key, own.apply(key)));
@@ -158,7 +164,7 @@ record JournalInserts(JournalTables tables) {
         }
         if (!missing.isEmpty()) {
             throw new ConcurrencyFailureException(
-                    "Other instances keep changing the rows that are to be inserted into " + into + ".");
+                    "Could not insert into " + into + " because other instances keep changing the conflicting rows.");
         }
         return values;
     }
