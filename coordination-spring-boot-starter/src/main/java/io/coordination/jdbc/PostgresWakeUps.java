@@ -19,12 +19,18 @@ import org.postgresql.PGNotification;
 import org.slf4j.Logger;
 import org.springframework.dao.DataAccessException;
 
-/** Wake-ups by notifications of PostgreSQL. One connection and one thread listen all the time. Losing a notification only delays waiters. */
+/**
+ * Delivers wake-ups through PostgreSQL notifications, using one dedicated connection and one listener thread. Losing a
+ * notification only delays waiters.
+ */
 public final class PostgresWakeUps implements AutoCloseable {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.lock");
 
-    /** The same for all tables: a wake-up for another one costs an attempt. */
+    /**
+     * The channel shared by all lock tables. A wake-up meant for another table only causes an extra acquisition
+     * attempt.
+     */
     static final String CHANNEL = "coordination_lock";
 
     private static final int LOOK_AFTER_MILLIS = 5_000;
@@ -41,17 +47,20 @@ public final class PostgresWakeUps implements AutoCloseable {
     private volatile @Nullable Connection heard;
     private volatile boolean isClosed;
 
-    /** Listens on a connection of the same pool, which is not given back before {@link #close}. */
+    /**
+     * Creates an instance that listens on a connection from the same pool, and holds that connection until
+     * {@link #close}.
+     */
     public PostgresWakeUps(DataSource dataSource, ProcessId self, Duration patience) {
         this(dataSource, dataSource, self, patience);
     }
 
     /**
-     * Begins to listen.
+     * Creates an instance and starts listening.
      *
-     * @param dataSource whose connections send
-     * @param listening gives the connection that listens
-     * @param patience how long the database may take to answer
+     * @param dataSource the data source used to send notifications
+     * @param listenerDataSource the data source of the listener connection
+     * @param timeout the maximum time to wait for a response from the database
      */
     public PostgresWakeUps(DataSource dataSource, DataSource listening, ProcessId self, Duration patience) {
         this.listening = listening;
@@ -65,26 +74,29 @@ public final class PostgresWakeUps implements AutoCloseable {
         listener.start();
     }
 
-    /** {@return the wake-ups, for the store and the manager of locks} */
+    /** {@return the wake-ups to pass to the store and the lock manager} */
     public SharedWakeUps wakeUps() {
         return wakeUps;
     }
 
-    /** {@return a mailbox whose packets come on the same connection} */
+    /** {@return a mailbox that receives its packets on the listener connection} */
     public Mailbox mailbox() {
         return mailbox;
     }
 
     /**
-     * {@return the same mailbox, which uses a table where notifications do not arrive}
+     * {@return the same mailbox, with a fallback to a table if notifications are not delivered}
      *
-     * @param createTable runs before this process first needs the table
+     * @param createTable a callback that runs before this instance first uses the table
      */
     public Mailbox mailbox(MailboxTable table, Runnable createTable) {
         return new FallbackMailbox(mailbox, status, table, createTable);
     }
 
-    /** Also sends and receives wake-ups over these links while notifications do not arrive. Call it before they open. */
+    /**
+     * Also sends and receives wake-ups over the given links while notifications are not delivered. Must be called
+     * before the links are opened.
+     */
     public void fallBackTo(Channel links) {
         FallbackWakeUps fallback = new FallbackWakeUps(links, status);
         fallback.deliverTo(wakeUps);
@@ -98,10 +110,10 @@ public final class PostgresWakeUps implements AutoCloseable {
         Connection open = heard;
         if (open != null) {
             try {
-                // Reading does not end by an interrupt
+                // An interrupt does not end a blocked read
                 open.abort(Runnable::run);
             } catch (SQLException e) {
-                log.debug("The connection that listens is closed already", e);
+                log.debug("The listener connection is already closed", e);
             }
         }
     }
@@ -118,7 +130,7 @@ public final class PostgresWakeUps implements AutoCloseable {
                     CHANNEL,
                     texts.toArray(String[]::new)));
         } catch (DataAccessException e) {
-            log.debug("A wake-up is lost: a waiter learns of the free lock up to a second late", e);
+            log.debug("Failed to send a wake-up; waiters may notice the free lock up to a second late", e);
         }
     }
 
@@ -129,7 +141,7 @@ public final class PostgresWakeUps implements AutoCloseable {
                     Statement statement = connection.createStatement()) {
                 heard = connection;
                 if (!connection.isWrapperFor(PGConnection.class)) {
-                    status.missing("the connections are not those of PostgreSQL's driver");
+                    status.missing("the connections do not come from the PostgreSQL driver");
                     return;
                 }
                 NetworkTimeout.set(connection, LOOK_AFTER_MILLIS);
@@ -139,7 +151,7 @@ public final class PostgresWakeUps implements AutoCloseable {
                     statement.execute("listen " + CHANNEL);
                     status.confirm();
                 } else {
-                    status.missing("a test notification was lost, as behind PgBouncer in transaction mode");
+                    status.missing("a test notification was lost, as happens behind PgBouncer in transaction mode");
                 }
                 isSaid = false;
                 receive(connection);
@@ -147,7 +159,7 @@ public final class PostgresWakeUps implements AutoCloseable {
             } catch (SQLException e) {
                 if (!isSaid && !isClosed) {
                     log.warn(
-                            "The database sends no notifications at the moment. A waiter learns of a free lock up to a second late: {}",
+                            "Database notifications are currently unavailable." + " Waiters may notice a free lock up to a second late: {}",
                             e.toString());
                     isSaid = true;
                 }
@@ -159,14 +171,14 @@ public final class PostgresWakeUps implements AutoCloseable {
         }
     }
 
-    /** Returns when a new connection should be tested. */
+    /** Receives notifications, and returns when a new connection should be probed. */
     private void receive(Connection connection) throws SQLException {
         PGConnection postgres = connection.unwrap(PGConnection.class);
         while (!isClosed) {
             PGNotification[] notifications = postgres.getNotifications(LOOK_AFTER_MILLIS);
             if (notifications == null || notifications.length == 0) {
                 if (!connection.isValid(LOOK_AFTER_MILLIS / 1_000)) {
-                    throw new SQLException("The connection was cut.");
+                    throw new SQLException("The connection was lost.");
                 }
                 if (mailbox.hasSent.getAndSet(false) && probe.hasChanged(connection)) {
                     return;
@@ -190,7 +202,7 @@ public final class PostgresWakeUps implements AutoCloseable {
                 mailbox.receiver.accept(notification.getParameter());
             }
         } catch (RuntimeException e) {
-            log.debug("A notification is no wake-up, and is dropped", e);
+            log.debug("Dropping a notification that is not a valid wake-up", e);
         }
     }
 }

@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * The transactions that Spring has bound to threads, of any manager. An operation that is called in one has its key until that has ended. If the operation or the actions of a transition
- * have to be undone, that happens afterwards, in a transaction of its own.
+ * Integrates with Spring's thread-bound transactions, for any transaction manager. An operation called inside a
+ * transaction holds its key until the transaction has completed. If the operation or the actions of a transition must
+ * be rolled back, the rollback runs afterwards in a separate transaction.
  */
 public final class SpringTransactions implements OperationSurroundings, Transactions {
 
@@ -30,12 +31,15 @@ public final class SpringTransactions implements OperationSurroundings, Transact
 
     private final Predicate<DataSource> hasConnections;
 
-    /** For the builder of an executor or of state managers, or as a bean. */
+    /** Creates an instance to pass to an executor builder or a state manager builder, or to register as a bean. */
     public SpringTransactions() {
         this(dataSource -> true);
     }
 
-    /** Takes whether a data source can give another connection at once, as its pool may be exhausted. */
+    /**
+     * Creates an instance with a predicate that checks whether a data source can provide another connection
+     * immediately, since its pool may be exhausted.
+     */
     public SpringTransactions(Predicate<DataSource> hasConnections) {
         this.hasConnections = hasConnections;
     }

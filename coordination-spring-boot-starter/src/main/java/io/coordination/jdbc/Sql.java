@@ -17,7 +17,7 @@ final class Sql {
         add(start, parameters);
     }
 
-    /** The unit of all times in our tables. */
+    /** Converts a duration to microseconds, the unit of all times in the starter's tables. */
     static long micros(Duration duration) {
         return duration.toNanos() / 1_000;
     }

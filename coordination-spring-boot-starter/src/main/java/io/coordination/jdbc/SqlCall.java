@@ -2,7 +2,7 @@ package io.coordination.jdbc;
 
 import java.sql.SQLException;
 
-/** Work with a database that has a result. */
+/** A database call that returns a result. */
 @FunctionalInterface
 interface SqlCall<T> {
 

@@ -4,41 +4,48 @@ import java.sql.SQLException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The meaning of the errors of PostgreSQL, MariaDB, MySQL and H2. */
+/** Classifies the errors of PostgreSQL, MariaDB, MySQL and H2. */
 final class SqlErrors {
 
-    /** PostgreSQL after {@code lock_timeout}, PostgreSQL after a query time-out, H2. */
+    /** The SQL states for PostgreSQL's {@code lock_timeout}, PostgreSQL's query timeout and H2's lock timeout. */
     private static final Set<String> LOCKED_FOR_TOO_LONG = Set.of("55P03", "57014", "HYT00");
 
-    /** MariaDB and MySQL. The driver of MySQL gives it the state of a deadlock. */
+    /** The error code of MariaDB and MySQL. The MySQL driver reports it with the SQL state of a deadlock. */
     private static final int LOCK_WAIT_TIMEOUT = 1205;
 
-    /** PostgreSQL, then the others. H2 has two more, with a similar name and in an empty database. */
+    /**
+     * The first SQL state is PostgreSQL's, and the second is used by the other databases. H2 has two more: one if a
+     * table with a similar name exists, and one if the database is empty.
+     */
     private static final Set<String> MISSING_TABLE = Set.of("42P01", "42S02", "42S03", "42S04");
 
-    /** PostgreSQL, then the others. */
+    /** The first SQL state is PostgreSQL's, and the second is used by the other databases. */
     private static final Set<String> MISSING_COLUMN = Set.of("42703", "42S22");
 
     private static final String NO_RIGHT_IN_POSTGRES = "42501";
 
-    /** MariaDB and MySQL: on the database, the table, a column. H2. */
+    /**
+     * The MariaDB and MySQL error codes for denied access to a database, a table and a column, followed by the H2 code.
+     */
     private static final Set<Integer> NO_RIGHT = Set.of(1044, 1142, 1143, 90096);
 
     private static final String TOO_MANY_CONNECTIONS_IN_POSTGRES = "53300";
 
-    /** MariaDB and MySQL: of the server, and of one user by two settings. */
+    /** The MariaDB and MySQL error codes for the server-wide connection limit and the two per-user limits. */
     private static final Set<Integer> TOO_MANY_CONNECTIONS = Set.of(1040, 1203, 1226);
 
     private SqlErrors() {}
 
-    /** Whether the database is up, and refuses the credentials or one more connection. */
+    /** Whether the database is running, but rejects the credentials or has reached its connection limit. */
     static boolean isRefusedLogin(Exception failure) {
         return state(failure).startsWith("28")
                 || state(failure).equals(TOO_MANY_CONNECTIONS_IN_POSTGRES)
                 || TOO_MANY_CONNECTIONS.contains(code(failure));
     }
 
-    /** Whether the cause is a row, its values or a missing table, so that a new connection would not help. */
+    /**
+     * Whether the failure was caused by a row, its values or a missing table, so that a new connection would not help.
+     */
     static boolean isOfTheStatement(Exception failure) {
         String state = state(failure);
         return isBusy(failure)
@@ -47,14 +54,17 @@ final class SqlErrors {
                 || (state.startsWith("42") && !lacksRights(failure));
     }
 
-    /** Whether the database has answered, and so has ended the statement. Otherwise it may still run. */
+    /**
+     * Whether the error is a response from the database, which means that the statement has ended. Otherwise the
+     * statement may still be running.
+     */
     static boolean isAnswer(Exception failure) {
         return isOfTheStatement(failure)
                 || state(failure).startsWith("25")
                 || state(failure).startsWith("P0");
     }
 
-    /** Whether a table is missing, or the user may not use it. */
+    /** Whether a table is missing or the user has no permission to use it. */
     static boolean isTableUnusable(Exception failure) {
         return lacksRights(failure) || state(failure).startsWith("42");
     }
@@ -75,17 +85,20 @@ final class SqlErrors {
         return state(failure).equals(NO_RIGHT_IN_POSTGRES) || NO_RIGHT.contains(code(failure));
     }
 
-    /** Deadlocks, serialization failures, and two that insert the same row. */
+    /** Whether the failure is a deadlock, a serialization failure or a concurrent insert of the same row. */
     static boolean isWorthAnotherAttempt(Exception failure) {
         return !wasLocked(failure) && (wasGivenUp(failure) || state(failure).startsWith("23"));
     }
 
-    /** Whether the database has written nothing because of other transactions. */
+    /** Whether the database wrote nothing because of a conflict with other transactions. */
     static boolean isBusy(Exception failure) {
         return wasGivenUp(failure) || wasLocked(failure);
     }
 
-    /** Class 40 of the standard, but for 40003: then it is unknown whether the statement was completed. */
+    /**
+     * Matches SQL state class 40 (transaction rollback), except 40003, which means that the outcome of the statement is
+     * unknown.
+     */
     private static boolean wasGivenUp(Exception failure) {
         return state(failure).startsWith("40") && !state(failure).equals("40003");
     }

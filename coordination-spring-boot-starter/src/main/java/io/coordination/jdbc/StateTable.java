@@ -1,24 +1,25 @@
 package io.coordination.jdbc;
 
 /**
- * The table of the shared states.
+ * The table that stores shared states.
  *
- * @param name an identifier that needs no quotes, with its schema before a dot if it has one
- * @param application owner of the states in a table that several applications use; empty to share them
+ * @param name an identifier that needs no quoting, optionally qualified with a schema
+ * @param application the application that owns the states if several applications use the table, or an empty string to
+ *     share the states
  */
 public record StateTable(String name, String application) {
 
-    /** The name of the table in the script. */
+    /** The table name used in the schema script. */
     public static final String DEFAULT_NAME = "coordination_state";
 
-    /** The path of the script in the jar. */
+    /** The path of the schema script in the jar. */
     public static final String SCRIPT = "io/coordination/jdbc/state.sql";
 
     public StateTable {
         TableFormat.requireName(name, "a state");
     }
 
-    /** A table whose states all applications share. */
+    /** Creates a table definition whose states are shared by all applications. */
     public StateTable(String name) {
         this(name, "");
     }

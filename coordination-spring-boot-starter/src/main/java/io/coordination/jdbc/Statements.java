@@ -17,8 +17,8 @@ import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.RowMapperResultSetExtractor;
 
 /**
- * Statements on one connection, in their order. Where the database allows it they wait for {@link #send}, and share a round trip. So a
- * result is complete only after that call.
+ * Runs statements in order on one connection. If the database supports pipelining, they are buffered until
+ * {@link #send} and share one round trip, so results are complete only after that call.
  */
 final class Statements {
 
@@ -30,7 +30,7 @@ final class Statements {
     private final boolean isPipelined;
     private final List<Pending> pending = new ArrayList<>();
 
-    /** Outside of a transaction, these go before the statements of each round trip. */
+    /** Statements that are prepended to each round trip outside a transaction. */
     private List<String> settings = List.of();
 
     Statements(JdbcTemplate jdbc) {
@@ -39,7 +39,7 @@ final class Statements {
         this.isPipelined = dialect.canPipeline(jdbc);
     }
 
-    /** Runs statements in one transaction on a connection that commits each statement otherwise. */
+    /** Runs statements in one transaction, on a connection in auto-commit mode. */
     static <T> T inTransaction(JdbcTemplate jdbc, Function<Dialect, List<String>> begin, Function<Statements, T> body) {
         Statements statements = new Statements(jdbc);
         try {
@@ -58,7 +58,7 @@ final class Statements {
         }
     }
 
-    /** Runs statements that need no common transaction. */
+    /** Runs statements that do not need to share a transaction. */
     static <T> T separately(JdbcTemplate jdbc, Dialect.Commit commit, Function<Statements, T> body) {
         Statements statements = new Statements(jdbc);
         statements.settings = statements.isPipelined ? statements.dialect.settings(commit) : List.of();
@@ -67,7 +67,7 @@ final class Statements {
         return result;
     }
 
-    /** Asks the database at once. */
+    /** Sends the pending statements and queries the table format immediately. */
     TableFormat format(String table) {
         send();
         return TableFormat.of(jdbc, table, "");
@@ -91,7 +91,7 @@ final class Statements {
         return result;
     }
 
-    /** As {@link #query}, and sends. */
+    /** Like {@link #query}, but sends the pending statements immediately. */
     <T> List<T> queryNow(Sql sql, RowMapper<T> mapper) {
         List<T> result = query(sql, mapper);
         send();

@@ -17,22 +17,22 @@ import org.springframework.jdbc.core.ResultSetExtractor;
 import org.springframework.jdbc.support.rowset.ResultSetWrappingSqlRowSetMetaData;
 
 /**
- * How a database has one of our tables.
+ * Describes the format of one of the starter's tables in a database.
  *
- * @param application owner of the rows; empty if all applications share them. Tables of the first release have no column for it, and one that is added later would hide their rows
- * @param charset that of the columns that only people read, or a smaller one
+ * @param application the application that owns the rows, or an empty string if all applications share them. Tables from
+ *     the first release have no application column, and adding one later would hide their rows
+ * @param charset the character set of the informational columns, or a subset of it
  */
 record TableFormat(Dialect dialect, String application, Charset charset) {
 
     private static final String PART = "[A-Za-z_][A-Za-z0-9_]{0,62}";
     private static final Pattern NAME = Pattern.compile("(?:" + PART + "\\.)?" + PART);
 
-    /** The name becomes part of statements, so it must be a plain identifier. */
+    /** The name is embedded in SQL statements, so it must be a plain identifier. */
     static void requireName(String table, String kind) {
         if (!NAME.matcher(table).matches()) {
             throw new IllegalArgumentException(
-                    "The name of " + kind + " table begins with a letter or an underscore and has at"
-                            + " most 63 letters, digits and underscores; a schema of the same kind and a dot may come before it.");
+                    "The name of " + kind + " table must begin with a letter or an underscore and consist of at most 63" + " letters, digits and underscores. It may be preceded by a schema name of the same" + " form and a dot.");
         }
     }
 
@@ -58,8 +58,9 @@ record TableFormat(Dialect dialect, String application, Charset charset) {
     }
 
     /**
-     * The primary key of the row for some texts: a digest, as texts may be too long for an index, and some databases take those for equal that differ in case, accents or trailing
-     * blanks. The texts stand beside it for people.
+     * Returns the primary key of the row for the given strings. The key is a digest, because the strings may be too
+     * long for an index, and some databases ignore case, accents or trailing spaces when comparing. The strings
+     * themselves are stored in informational columns.
      */
     String id(List<String> texts) {
         return digest(afterApplication(application, texts));
@@ -70,12 +71,12 @@ record TableFormat(Dialect dialect, String application, Charset charset) {
         try {
             digest = MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java platform has SHA-256.", e);
+            throw new IllegalStateException("SHA-256 is not available, although every Java platform must provide it.", e);
         }
         return HexFormat.of().formatHex(digest.digest(encode(texts)));
     }
 
-    /** The bytes with which the input of the digest begins, for all ids with this first text, in hexadecimal digits. */
+    /** Returns the hex-encoded prefix of the digest input that is common to all ids with the given first string. */
     String beginningOfId(String first) {
         return HexFormat.of().formatHex(encode(afterApplication(application, List.of(first))));
     }
@@ -90,24 +91,24 @@ record TableFormat(Dialect dialect, String application, Charset charset) {
         return encoded.toByteArray();
     }
 
-    /** Replaces the characters that the columns for people cannot hold by question marks. */
+    /** Replaces the characters that the informational columns cannot store with question marks. */
     String fit(String text) {
         return charset.equals(StandardCharsets.UTF_8) ? text : new String(text.getBytes(charset), charset);
     }
 
-    /** Puts what belongs to the application before the texts, if it has rows of its own. */
+    /** Prepends the given application-specific value to the strings, unless all applications share the rows. */
     List<String> afterApplication(String first, List<String> texts) {
         return application.isEmpty()
                 ? texts
                 : Stream.concat(Stream.of(first), texts.stream()).toList();
     }
 
-    /** The end of the columns of an insert. */
+    /** Returns the suffix for the column list of an insert. */
     String lastColumn() {
         return application.isEmpty() ? "" : ", application";
     }
 
-    /** The end of the values of an insert. */
+    /** Returns the suffix for the value list of an insert. */
     String lastValue() {
         return application.isEmpty() ? "" : ", '" + application.replaceAll("[^\\w .:-]", "?") + "'";
     }

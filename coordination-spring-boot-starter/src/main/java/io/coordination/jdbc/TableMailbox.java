@@ -18,16 +18,19 @@ import org.slf4j.Logger;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Carries packets in a table, for databases without notifications. A receiver deletes the rows that it has read. */
+/**
+ * Transports packets through a table, for databases without notifications. The receiver deletes the rows that it has
+ * read.
+ */
 public final class TableMailbox implements Mailbox {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.discovery");
     private static final int AT_A_TIME = 256;
 
-    /** A poll ends after so many full reads, and the next one goes on with the following senders. */
+    /** A poll ends after this many full batches, and the next poll continues with the remaining senders. */
     private static final int READS_OF_A_POLL = 16;
 
-    /** Older packets are for processes that have ended. */
+    /** Packets older than this are addressed to processes that have terminated. */
     private static final Duration KEPT = Duration.ofMinutes(1);
 
     private final String address;
@@ -41,12 +44,12 @@ public final class TableMailbox implements Mailbox {
     private long sweepAt = System.nanoTime();
     private String afterSender = "";
 
-    /** The table is used only between processes that have no direct link. */
+    /** Creates a mailbox. The table is used only between instances that have no direct link. */
     public TableMailbox(DataSource dataSource, MailboxTable table, Duration patience) {
         this(new OwnConnections(dataSource, patience), table, new SecureNonces().hex(), "");
     }
 
-    /** @param whyNeeded begins the warning of a missing table */
+    /** @param warningPrefix the start of the warning that is logged if the table is missing */
     TableMailbox(OwnConnections database, MailboxTable table, String address, String whyNeeded) {
         this.tables = new FeatureTables(table.name(), MailboxTable.DEFAULT_NAME);
         this.database = database;
@@ -98,7 +101,10 @@ public final class TableMailbox implements Mailbox {
         return true;
     }
 
-    /** After a full read, the following senders come first, so that one sender cannot hold up the others. */
+    /**
+     * Reads one batch. After a full batch, the next read starts with the next sender, so that one sender cannot starve
+     * the others.
+     */
     private void read() {
         record Row(String sender, long number, String text) {}
         List<Row> rows = run(jdbc -> jdbc.query(
@@ -120,7 +126,7 @@ public final class TableMailbox implements Mailbox {
                 number)));
     }
 
-    /** Drops the packets that wait for this process. */
+    /** Deletes the pending packets addressed to this instance. */
     void clear() {
         int unused = run(jdbc -> jdbc.update("delete from " + table + " where receiver = ?", address));
     }

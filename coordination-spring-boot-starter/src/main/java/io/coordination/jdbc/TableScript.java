@@ -6,21 +6,25 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Tells users which script has a table. Every message about a missing table or column takes its advice from here. */
+/**
+ * Points users to the script that defines a table. All messages about a missing table or column get their advice from
+ * this class.
+ */
 public final class TableScript {
 
     private static final Set<String> DATABASES = Set.of("postgresql", "mysql", "mariadb", "h2");
 
-    /** Null if the starter has no script for the database. */
+    /** The database type, or null if the starter has no script for it. */
     private final @Nullable String database;
 
     private final String name;
     private final String nameInScript;
 
     /**
-     * The script for the database of a connection. It runs no statement, so the connection's transaction may have failed.
+     * Selects the script for the database of the given connection. No statement is executed, so the connection's
+     * transaction may already have failed.
      *
-     * @param name of the table in the application
+     * @param name the table name that the application uses
      */
     public TableScript(Connection connection, String name, String nameInScript) {
         this.database = database(connection);
@@ -37,12 +41,15 @@ public final class TableScript {
         }
     }
 
-    /** {@return sentences that say how to create the table} */
+    /** {@return instructions for creating the table} */
     public String howToCreate() {
         return "Create it with " + location() + "." + otherName(" Replace %s with %s in a copy of the script first.");
     }
 
-    /** The script itself would not help, as it leaves existing tables as they are. */
+    /**
+     * Returns instructions for altering the table. Running the script would not help, because it leaves existing tables
+     * unchanged.
+     */
     String howToRepair() {
         return "Alter the table to match its definition in " + location() + "."
                 + otherName(" That script has %s in place of %s.");

@@ -1,45 +1,52 @@
 package io.coordination.jdbc;
 
 /**
- * The parts of the statement that takes leases. The rules are the same in every database, and in {@code take.lua}:
+ * The fragments of the statement that acquires leases. The rules are the same in every database, and in
+ * {@code take.lua}:
  *
  * <ul>
- *   <li>The holder extends its lease, and keeps its token.
- *   <li>A free lock goes to the caller, unless an earlier ticket is next and the lock has been free for less than {@link LeaseRow#RESERVATION}.
- *   <li>A caller that is refused becomes the next one if no other waits. Otherwise the row says that there is a {@linkplain WaiterRows queue}.
- *   <li>If the next ticket has missed its reservation, more waiters may be dead. The row then says that the queue is not to be trusted.
+ *   <li>The current holder extends its lease and keeps its token.
+ *   <li>A free lock is granted to the caller, unless an earlier ticket is next and the lock has been free for less than
+ *       {@link LeaseRow#RESERVATION}.
+ *   <li>A rejected caller becomes the next in line if there is no other waiter. Otherwise the row records that there is
+ *       a {@linkplain WaiterRows queue}.
+ *   <li>If the next ticket has missed its reservation, other waiters may be dead too. The row then marks the queue as
+ *       untrusted.
  * </ul>
  *
- * @param lastColumn the end of the columns of an insert, for the application
- * @param lastValue the end of its values
- * @param now SQL for the present time of the database
+ * @param lastColumn the application-specific suffix for the column list of an insert
+ * @param lastValue the matching suffix for the value list
+ * @param now the SQL expression for the current database time
  */
 record TakeRules(String table, String lastColumn, String lastValue, String now) {
 
     static final String COLUMNS =
             "id, lock_name, lock_key, owner, ticket, thread, token_base, lease_until, next_owner, next_ticket, others_wait";
 
-    /** The columns of an insert, in brackets. */
+    /** Returns the column list of an insert, in parentheses. */
     String columns() {
         return "(" + COLUMNS + lastColumn + ")";
     }
 
     /**
-     * The values of a new row.
+     * Returns the values of a new row.
      *
      * @param claim expressions for the id, name, key, owner, ticket and thread of a {@link Claim}
-     * @param tokenBase an expression whose value is the present time
+     * @param tokenBase an expression that evaluates to the current time
      */
     String row(String claim, String tokenBase, String lease) {
         return claim + ", " + tokenBase + ", " + now + " + " + lease + ", '', 0, 0" + lastValue;
     }
 
     /**
-     * The changes of a row that exists. In MySQL an expression sees the assignments before it, and elsewhere it does not. In this order both come to the same. The last one is
-     * that of {@code lease_until}.
+     * Returns the assignments that update an existing row. In MySQL an expression sees the preceding assignments,
+     * whereas in other databases it does not. The assignments are ordered so that the result is the same either way,
+     * with {@code lease_until} last.
      *
-     * @param held what stands before a column of the stored row; empty if a column shows the assignments before it
-     * @param asked a column of the new row, with {@code $1} for its name; its token base is the present time
+     * @param held the qualifier for columns of the stored row, or an empty string if columns reflect the preceding
+     *     assignments
+     * @param asked the template for a column of the new row, with {@code $1} for the column name. The token base of the
+     *     new row is the current time
      */
     static String changes(String held, String asked) {
         String mine = "held.owner = asked.owner";
@@ -47,7 +54,7 @@ record TakeRules(String table, String lastColumn, String lastValue, String now) 
                 "held.lease_until <= asked.token_base and (held.next_ticket = 0 or held.next_ticket >= asked.ticket"
                         + " or held.lease_until + " + LeaseRow.RESERVATION + " <= asked.token_base)";
         String granted = "(" + mine + " or " + free + ")";
-        // The shorter condition saves time where each statement is parsed anew
+        // The shorter condition saves time on databases that parse the statement on every execution
         String isOwner = held.isEmpty() ? mine : granted;
         String nextHasMissed = "not (" + mine + ") and held.next_ticket <> 0 and held.next_ticket < asked.ticket";
         String nextIsDone = "(held.next_owner in ('', asked.owner) or " + nextHasMissed + ")";

@@ -9,18 +9,20 @@ import java.util.stream.Collectors;
 import org.springframework.jdbc.core.JdbcOperations;
 
 /**
- * The queues of locks for which more than one instance waits. A waiting ticket has a row in the table of locks, so that applications need no migration. The row has an id that no lock
- * has, and a lease of no length. Queues only choose whom a release wakes: the row of the lock decides who holds.
+ * Stores the queues of locks that more than one instance is waiting for. Each waiting ticket has a row in the lock
+ * table, so that applications need no schema migration. The row has a zero-length lease and an id that cannot collide
+ * with the id of a lock. A queue only determines which waiter is woken on release; the lock's own row determines the
+ * holder.
  */
 record WaiterRows(LockRows rows) {
 
     private static final int LOCK_DIGITS = 30;
     private static final int TICKET_DIGITS = 32;
 
-    /** A ticket that waits for the lock with this id. */
+    /** A ticket that is waiting for the lock with the given id. */
     record Waiter(String lock, Ticket ticket) {
 
-        /** Has a 5 after the prefix, which is between 0 and 9 in every collation. */
+        /** Returns the row id. The prefix is followed by a 5, which sorts between 0 and 9 in every collation. */
         String id() {
             return prefix(lock)
                     + 5
@@ -46,7 +48,7 @@ record WaiterRows(LockRows rows) {
         rows.delete(jdbc, waiters.stream().map(Waiter::id).toList());
     }
 
-    /** Returns the tickets that wait for each of these locks. */
+    /** Returns the waiting tickets for each of the given locks. */
     Function<String, List<String>> queues(JdbcOperations jdbc, List<String> locks) {
         Map<String, List<String>> byPrefix = read(jdbc, locks).stream()
                 .collect(Collectors.groupingBy(

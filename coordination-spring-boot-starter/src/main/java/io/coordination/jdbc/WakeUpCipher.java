@@ -14,7 +14,10 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Encrypts the text of a wake-up with AES-GCM. The result is one line: nonce, ciphertext and tag in base64. Safe for any thread. */
+/**
+ * Encrypts the text of a wake-up with AES-GCM. The result is a single line that contains the nonce, ciphertext and tag
+ * in Base64. Thread-safe.
+ */
 final class WakeUpCipher {
 
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -23,12 +26,18 @@ final class WakeUpCipher {
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BYTES = 16;
 
-    /** Texts are filled with zeros up to a multiple of this, to hide their length. They contain no zeros themselves. */
+    /**
+     * Plaintexts are padded with zero bytes to a multiple of this size to hide their length. They never contain zero
+     * bytes themselves.
+     */
     private static final int PADDED_BYTES = 256;
 
     private final SecretKey key;
 
-    /** @param key any text, so that an edited row does not stop the locks; its digest is the key of AES */
+    /**
+     * @param key an arbitrary string whose digest is used as the AES key, so that a manually edited key row does not
+     *     break locking
+     */
     WakeUpCipher(String key) {
         this.key = new SecretKeySpec(HexFormat.of().parseHex(TableFormat.digest(List.of(key))), "AES");
     }
@@ -52,7 +61,7 @@ final class WakeUpCipher {
         }
     }
 
-    /** Returns empty unless the text was encrypted with this key. */
+    /** Returns the decrypted text, or an empty result if it was not encrypted with this key. */
     Optional<String> decrypt(String encrypted) {
         try {
             byte[] bytes = Base64.getDecoder().decode(encrypted);
@@ -66,7 +75,7 @@ final class WakeUpCipher {
         }
     }
 
-    /** @param nonce begins with the nonce */
+    /** @param nonce an array that starts with the nonce */
     private Cipher cipher(int mode, byte[] nonce) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, key, new GCMParameterSpec(TAG_BYTES * Byte.SIZE, nonce, 0, NONCE_BYTES));

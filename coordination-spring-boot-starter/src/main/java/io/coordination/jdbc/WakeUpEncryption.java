@@ -10,17 +10,21 @@ import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.JdbcOperations;
 
 /**
- * Hides wake-ups from roles that may not read the table of locks, as PostgreSQL shows notifications to every role. The key is a row of that table, so that
- * applications need no migration. Safe for any thread.
+ * Hides wake-ups from roles that may not read the lock table, because PostgreSQL delivers notifications to every role.
+ * The key is stored in a row of that table, so that applications need no schema migration. Thread-safe.
  *
- * <p>If the row is deleted, the next process makes a new key. The others read the row again after a wake-up that they cannot decrypt.
+ * <p>If the row is deleted, the next instance creates a new key. The other instances re-read the row after receiving a
+ * wake-up that they cannot decrypt.
  */
 final class WakeUpEncryption {
 
-    /** The id and the lock name of the row. */
+    /** The id and lock name of the key row. */
     private static final String ROW = "coordination-wake-up-key";
 
-    /** Wake-ups for other tables of the database cannot be decrypted either, and may come all the time. */
+    /**
+     * Limits how often the key is re-read, because wake-ups for other tables in the same database cannot be decrypted
+     * either and may arrive constantly.
+     */
     private static final long REREAD_INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
     private final String table;
@@ -32,7 +36,7 @@ final class WakeUpEncryption {
         this.table = table.name();
     }
 
-    /** From now on {@code wakeUps} receives encrypted texts too. */
+    /** Creates an instance and registers it with {@code wakeUps}, which then also accepts encrypted wake-ups. */
     static WakeUpEncryption of(LockTable table, SharedWakeUps wakeUps) {
         WakeUpEncryption encryption = new WakeUpEncryption(table);
         wakeUps.addDecryption(encryption::decrypt);
@@ -49,7 +53,7 @@ final class WakeUpEncryption {
         }
     }
 
-    /** The text to send. The key must have been read. */
+    /** Returns the text to send. The key must already have been read. */
     String text(WakeUp wakeUp) {
         return wakeUp.isForEarlierRelease()
                 ? wakeUp.text()
@@ -59,7 +63,7 @@ final class WakeUpEncryption {
     private Optional<String> decrypt(String encrypted) {
         WakeUpCipher known = cipher;
         if (known == null) {
-            // This process has not asked for any lock
+            // This instance has not requested any lock yet
             return Optional.empty();
         }
         Optional<String> text = known.decrypt(encrypted);
@@ -72,7 +76,7 @@ final class WakeUpEncryption {
     private String readOrCreateKey(JdbcOperations jdbc) {
         List<String> keys = readKey(jdbc);
         if (keys.isEmpty()) {
-            // The largest token base keeps every release from sweeping the row
+            // The maximum token base prevents all versions of the starter from sweeping the row
             jdbc.update(
                     "insert into " + table + " (" + TakeRules.COLUMNS + ") values (?, ?, ?, '', 0, '', ?, 0, '', 0, 0)"
                             + Dialect.of(jdbc).unlessPresent(),
@@ -84,7 +88,7 @@ final class WakeUpEncryption {
         }
         if (keys.isEmpty()) {
             throw new ConcurrencyFailureException(
-                    "The row " + ROW + " of " + table + " was deleted while it was read.");
+                    "The row " + ROW + " of " + table + " was deleted while it was being read.");
         }
         return keys.get(0);
     }

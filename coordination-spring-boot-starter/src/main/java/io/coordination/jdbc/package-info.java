@@ -1,4 +1,7 @@
-/** Leases, shared states, fencing tokens, inbox and outbox in a database. All but the leases take part in the transactions of the application. */
+/**
+ * JDBC storage for leases, shared states, fencing tokens, the inbox and the outbox. All except leases participate in
+ * the application's transactions.
+ */
 @NullMarked
 package io.coordination.jdbc;
 

@@ -8,15 +8,13 @@ import io.coordination.lock.Resource
 import io.coordination.spring.method.CoroutineLease
 
 /**
- * Runs [body] under a lease, and waits for it without a thread. The lease follows the coroutine and its children: they
- * re-enter the lock, and [DistributedLockManager.current] returns it on any dispatcher. It is released when the body
- * has ended, also after a cancellation.
+ * Runs [body] while holding a lease, suspending instead of blocking a thread while it waits. The lease is bound to the
+ * coroutine and its children: they can re-enter the lock, and [DistributedLockManager.current] returns the lease on any
+ * dispatcher. The lease is released when the body completes or is canceled. Requires `kotlinx-coroutines-reactor`.
  *
- * Needs `kotlinx-coroutines-reactor`.
- *
- * @throws io.coordination.lock.LockNotAcquiredException if the wait ends without the lock
- * @throws io.coordination.lock.LeaseLostException if the lease was lost before the body ended; suppressed in the body's
- *   own exception
+ * @throws io.coordination.lock.LockNotAcquiredException if the lock could not be acquired
+ * @throws io.coordination.lock.LeaseLostException if the lease was lost before the body completed; added as a
+ *     suppressed exception if the body throws
  */
 public suspend fun <T> DistributedLockManager.withLock(
     resource: Resource,
@@ -24,6 +22,6 @@ public suspend fun <T> DistributedLockManager.withLock(
     body: suspend (Lease) -> T,
 ): T = withLock(LockSet.of(resource, options), body)
 
-/** As `withLock` for one resource, under one lease for all of them. */
+/** Like `withLock` for a single resource, but holds one lease for all locks in the set. */
 public suspend fun <T> DistributedLockManager.withLock(locks: LockSet, body: suspend (Lease) -> T): T =
     CoroutineLease.run(this, locks, body)

@@ -1,4 +1,4 @@
-/** Locks for Kotlin's coroutines. */
+/** Lock support for Kotlin coroutines. */
 @NullMarked
 package io.coordination.kotlin;
 

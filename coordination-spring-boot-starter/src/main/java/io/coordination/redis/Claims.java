@@ -9,7 +9,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The arguments and the answers of {@code acquire.lua} and {@code permit.lua}. */
+/** Builds the arguments and parses the replies of {@code acquire.lua} and {@code permit.lua}. */
 final class Claims {
 
     private Claims() {}
@@ -23,7 +23,7 @@ final class Claims {
         return first == null ? search(request, 0, 0) : search(request, first.number(), first.limit());
     }
 
-    /** Presents a permit as a lock with only one, so that the script touches no other key. */
+    /** Treats a permit as a lock with a single permit, so that the script accesses no other key. */
     static List<String> searchOfOneKey(LeaseRequest request) {
         return search(request, 0, request.permit() == null ? 0 : 1);
     }

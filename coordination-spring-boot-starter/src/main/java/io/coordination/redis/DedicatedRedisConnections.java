@@ -11,13 +11,16 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 import org.springframework.util.ClassUtils;
 
 /**
- * Connections for locks beside those of the application, which may be busy or dead. {@link RedisLeaseStore}, {@link RedisRegistry} and {@link RedisMailbox} share them: with Lettuce one for
- * renewals and one for all else, and with Jedis a pool. They are opened when needed.
+ * Dedicated connections for locks, separate from the application's connections, which may be busy or broken.
+ * {@link RedisLeaseStore}, {@link RedisRegistry} and {@link RedisMailbox} share them. With Lettuce there is one
+ * connection for renewals and one for everything else; with Jedis there is a pool. Connections are opened on demand.
  *
- * <p>They are also outside of the caller's transaction, in which Redis answers nothing before the commit: Spring Data Redis finds the connection of a thread by its factory, and no
- * transaction has one from this factory.
+ * <p>The connections also stay outside the caller's transaction, in which Redis would not reply before the commit.
+ * Spring Data Redis looks up a thread's connection by its factory, and no transaction holds a connection from this
+ * factory.
  *
- * <p>Threads: any. With Lettuce, its threads tell the lock manager of answers. So the manager's executor must not run blocking callbacks on the calling thread.
+ * <p>Thread-safe. With Lettuce, responses are passed to the lock manager on the client's threads, so the manager's
+ * executor must not run blocking callbacks on the calling thread.
  */
 public final class DedicatedRedisConnections implements RedisConnectionFactory, AutoCloseable {
 
@@ -26,7 +29,7 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
 
     private final RedisConnectionFactory factory;
 
-    /** Null if the factory is the application's. */
+    /** The factory to destroy on close, or null if the application's factory is used. */
     private final @Nullable DisposableBean ownFactory;
 
     private final boolean isImplicit;
@@ -34,7 +37,7 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
     private final RedisDriver renewals;
     private final FactoryRestart restart;
 
-    /** Takes the settings of the application's factory. */
+    /** Creates connections with the settings of the application's factory. */
     public DedicatedRedisConnections(RedisConnectionFactory application) {
         this(application, JedisAccess.copy(application), false);
     }
@@ -50,21 +53,28 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
     }
 
     /**
-     * Call this when the application begins to close. Spring then stops the application's factory, and later waits for jobs that may hold leases. So
-     * from now on, a call that finds the factory stopped starts it again, until {@link #close}.
+     * Keeps the connections available while the application shuts down. Call this method when the shutdown begins:
+     * Spring then stops the application's factory, and only later waits for jobs that may hold leases. From this call
+     * until {@link #close}, the factory is restarted whenever it is needed and has been stopped.
      */
     public void keepAvailable() {
         restart.allow();
     }
 
-    /** For stores that may be given any factory. Connections that are opened for a plain one end with it. */
+    /**
+     * Adapts a factory for stores that accept any factory. Connections opened for a plain factory are closed together
+     * with that factory.
+     */
     static DedicatedRedisConnections of(RedisConnectionFactory factory) {
         return factory instanceof DedicatedRedisConnections dedicated
                 ? dedicated
                 : new DedicatedRedisConnections(factory, null, true);
     }
 
-    /** Whether a store has made these from a plain factory. Callbacks of its user may block, so they must stay off the threads of the client. */
+    /**
+     * Whether a store created these connections from a plain factory. In that case user callbacks may block, so they
+     * must not run on the client's threads.
+     */
     boolean isImplicit() {
         return isImplicit;
     }
@@ -77,14 +87,14 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
         return renewals;
     }
 
-    /** The caller closes it. */
+    /** Creates a driver, which the caller must close. */
     RedisDriver newDriver() {
         return HAS_LETTUCE && factory instanceof LettuceConnectionFactory lettuce && connectsAsUsual(lettuce)
                 ? new LettuceDriver(lettuce, restart)
                 : new TemplateDriver(this);
     }
 
-    /** A subclass may lead to another database than its client does. */
+    /** A subclass that overrides {@code getConnection} may connect to a different database than its native client. */
     private static boolean connectsAsUsual(LettuceConnectionFactory factory) {
         return ClassUtils.getMethod(ClassUtils.getUserClass(factory), "getConnection")
                         .getDeclaringClass()
@@ -100,7 +110,7 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
             try {
                 ownFactory.destroy();
             } catch (Exception e) {
-                throw new IllegalStateException("The connections of the locks to Redis could not be closed.", e);
+                throw new IllegalStateException("Failed to close the Redis connections used for locks.", e);
             }
         }
     }

@@ -4,23 +4,26 @@ import java.util.Comparator;
 import org.springframework.dao.DataAccessException;
 
 /**
- * Which keys Redis removes when its memory is full.
+ * Describes which keys Redis evicts when its memory is full.
  *
- * @param policy its {@code maxmemory-policy}; {@code noeviction} if its memory has no limit
- * @param keys how many it has removed since its start
+ * @param policy the {@code maxmemory-policy}, or {@code noeviction} if there is no memory limit
+ * @param keys the number of keys evicted since Redis started
  */
 record Eviction(String policy, long keys) {
 
     private static final String NONE = "noeviction";
 
-    /** The worst of all servers. Says that nothing is removed if the user has no right to ask. */
+    /**
+     * Returns the most aggressive policy of all servers. Reports no eviction if the Redis user has no permission to
+     * query it.
+     */
     static Eviction of(RedisDriver redis) {
         try {
             String policy = redis.info("memory").stream()
                     .filter(server -> !server.getProperty("maxmemory", "0").equals("0"))
                     .map(server -> server.getProperty("maxmemory_policy", NONE))
                     .filter(each -> !each.equals(NONE))
-                    // The policies allkeys-* remove more than volatile-*
+                    // The allkeys-* policies evict more than the volatile-* policies
                     .min(Comparator.naturalOrder())
                     .orElse(NONE);
             long keys = policy.equals(NONE)
@@ -34,12 +37,12 @@ record Eviction(String policy, long keys) {
         }
     }
 
-    /** Leases are keys that run out, which every other policy removes. States are not. */
+    /** Leases, unlike states, are keys with an expiration, so every policy except {@code noeviction} can evict them. */
     boolean removesLeases() {
         return !policy.equals(NONE);
     }
 
-    /** Whether a state that is missing may have been there. */
+    /** Whether a missing state may have been evicted. */
     boolean mayHaveRemovedStates() {
         return policy.startsWith("allkeys") && keys > 0;
     }

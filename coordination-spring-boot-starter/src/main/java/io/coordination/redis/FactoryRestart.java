@@ -7,8 +7,8 @@ import org.springframework.context.Lifecycle;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /**
- * Starts a connection factory again that Spring has stopped while the application closes. A copy of the factory cannot do this job, as subclasses and
- * fixed lists of replicas cannot be copied. Safe for any thread.
+ * Restarts a connection factory that Spring has stopped during application shutdown. A copy of the factory is not an
+ * alternative, because subclasses and static replica lists cannot be copied. Thread-safe.
  */
 final class FactoryRestart implements AutoCloseable {
 
@@ -23,12 +23,15 @@ final class FactoryRestart implements AutoCloseable {
         this.factory = factory;
     }
 
-    /** Before this call, a stopped factory stays stopped: its application is only paused. */
+    /**
+     * Allows restarts. Until this method is called, a stopped factory stays stopped, because the application is only
+     * paused.
+     */
     void allow() {
         isAllowed = true;
     }
 
-    /** May block as long as it takes to connect. */
+    /** Restarts the factory if necessary. May block while connecting. */
     void startIfStopped() {
         if (!isAllowed || !(factory instanceof Lifecycle lifecycle)) {
             return;
@@ -37,7 +40,7 @@ final class FactoryRestart implements AutoCloseable {
         try {
             if (isAllowed && !lifecycle.isRunning()) {
                 log.debug(
-                        "The connection factory of Redis is started again, as locks need it while the application closes");
+                        "Restarting the Redis connection factory because locks need it during shutdown");
                 hasStarted = true;
                 lifecycle.start();
             }
@@ -46,7 +49,7 @@ final class FactoryRestart implements AutoCloseable {
         }
     }
 
-    /** Stops the factory again. Spring destroys only the factories that it has created. */
+    /** Stops the factory if it was restarted, because Spring destroys only the factories that it created. */
     @Override
     public void close() {
         isAllowed = false;

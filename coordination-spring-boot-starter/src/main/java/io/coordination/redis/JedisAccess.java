@@ -23,7 +23,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.UnifiedJedis;
 
-/** Calls Jedis directly where Spring Data Redis has no method. With other clients it does nothing. */
+/** Calls Jedis directly for features that Spring Data Redis does not expose. Does nothing with other clients. */
 final class JedisAccess {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
@@ -33,29 +33,32 @@ final class JedisAccess {
 
     private JedisAccess() {}
 
-    /** Returns a started factory with the same settings and a pool of its own; null for any other kind of factory. */
+    /**
+     * Returns a started copy of a Jedis factory with the same settings and its own pool, or null for any other kind of
+     * factory.
+     */
     static @Nullable RedisConnectionFactory copy(RedisConnectionFactory factory) {
         return IS_THERE ? Native.copy(factory) : null;
     }
 
-    /** Returns the answers to those invocations that have succeeded in one pipeline of a cluster. */
+    /** Runs the invocations in one cluster pipeline and returns the replies of those that succeeded. */
     static Map<Invocation, List<?>> pipeline(
             RedisConnectionFactory factory, Script script, List<Invocation> invocations) {
         return IS_THERE ? Native.pipeline(factory, script, invocations) : Map.of();
     }
 
-    /** Closes the socket, which ends a blocked read. */
+    /** Closes the socket to abort a blocked read. */
     static void disconnect(RedisConnection connection) {
         if (IS_THERE) {
             Native.disconnect(connection);
         }
     }
 
-    /** A class of its own, as Jedis is optional. */
+    /** Isolated in a nested class because Jedis is an optional dependency. */
     private static final class Native {
 
         static @Nullable RedisConnectionFactory copy(RedisConnectionFactory factory) {
-            // A subclass may connect in another way
+            // A subclass may connect differently
             if (factory.getClass() != JedisConnectionFactory.class) {
                 return null;
             }
@@ -69,7 +72,7 @@ final class JedisAccess {
                             ? new JedisConnectionFactory(sentinel, client)
                             : new JedisConnectionFactory(
                                     Objects.requireNonNull(original.getStandaloneConfiguration()), client);
-            // Since Spring Data Redis 4.1. The unified client hides the socket of a subscription.
+            // The unified client (since Spring Data Redis 4.1) hides the socket of a subscription
             BeanWrapper properties = new BeanWrapperImpl(copy);
             if (cluster == null && properties.isWritableProperty("useUnifiedJedis")) {
                 properties.setPropertyValue("useUnifiedJedis", false);
@@ -80,7 +83,7 @@ final class JedisAccess {
                 return copy;
             } catch (RuntimeException unavailable) {
                 log.warn(
-                        "Locks use the connection pool of the application, as Jedis could not start one of their own: {}",
+                        "Locks use the application's connection pool because Jedis could not start a" + " dedicated pool: {}",
                         unavailable.toString());
                 return null;
             }
@@ -97,20 +100,20 @@ final class JedisAccess {
                     }
                 }
             } catch (RuntimeException failure) {
-                log.debug("A pipeline has failed. Its unanswered scripts are sent one by one.", failure);
+                log.debug("A pipeline failed. Scripts without a reply will be sent individually.", failure);
             }
             Map<Invocation, List<?>> answers = new HashMap<>();
             responses.forEach((invocation, response) -> {
                 try {
                     answers.put(invocation, (List<?>) response.get());
                 } catch (RuntimeException failure) {
-                    log.trace("A script in a pipeline has failed, and is sent alone.", failure);
+                    log.trace("A pipelined script failed and will be sent individually.", failure);
                 }
             });
             return answers;
         }
 
-        /** By reflection, because the declared return type has changed with Jedis 7. */
+        /** Uses reflection because the declared return type changed in Jedis 7. */
         private static AbstractPipeline pipelineOf(UnifiedJedis cluster) {
             return (AbstractPipeline) Objects.requireNonNull(
                     ReflectionUtils.invokeMethod(ClassUtils.getMethod(UnifiedJedis.class, "pipelined"), cluster));

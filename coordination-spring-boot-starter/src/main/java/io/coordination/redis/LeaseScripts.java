@@ -19,10 +19,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.InvalidDataAccessApiUsageException;
 
-/** Takes, renews and releases many leases in one script. In a cluster, where a script can use one key only, the scripts of all locks share a round trip. */
+/**
+ * Acquires, renews and releases many leases in one script. In a cluster, where a script can use only one key, the
+ * scripts for all locks share a round trip.
+ */
 final class LeaseScripts implements LeaseBatches {
 
-    /** Redis answers no other client during a script. So many locks take it about two milliseconds. */
+    /** Redis serves no other client while a script runs. A script with this many locks takes about two milliseconds. */
     private static final int LOCKS_IN_A_SCRIPT = 250;
 
     private static final Script ACQUIRE = Script.read("batch", "take", "acquire");
@@ -39,10 +42,10 @@ final class LeaseScripts implements LeaseBatches {
     private final String channel;
     private final int replicas;
 
-    /** Null if no replica is waited for. */
+    /** The driver used to wait for replicas, or null if waiting is disabled. */
     private final @Nullable RedisDriver replicated;
 
-    /** @param channel of the wake-ups */
+    /** @param channel the channel on which wake-ups are published */
     LeaseScripts(DedicatedRedisConnections connections, String prefix, String channel, int replicas) {
         this.channel = channel;
         this.connections = connections;
@@ -84,7 +87,10 @@ final class LeaseScripts implements LeaseBatches {
         return result.replicas() >= replicas ? answers : withoutGrants(requests, answers, result.replicas());
     }
 
-    /** In a cluster the permits of a lock are in different slots. So after a busy permit, one round trip looks at all, and another takes a free one. */
+    /**
+     * In a cluster, the permits of a lock are in different slots. If the first permit is busy, one round trip therefore
+     * checks all the others, and a second one acquires a free permit.
+     */
     private CompletableFuture<AcquireAnswer> orOtherPermit(LeaseRequest request, AcquireAnswer answer) {
         Permit first = request.permit();
         if (first == null || !(answer instanceof AcquireAnswer.NoFreePermit)) {
@@ -113,7 +119,7 @@ final class LeaseScripts implements LeaseBatches {
                 permit.resource(), request.ticket(), request.lease(), request.holder(), request.sentAt(), permit);
     }
 
-    /** Releases the leases that too few replicas know of, and fails their requests. */
+    /** Releases the leases that too few replicas have acknowledged, and fails their requests. */
     private List<CompletableFuture<AcquireAnswer>> withoutGrants(
             List<LeaseRequest> requests, List<CompletableFuture<AcquireAnswer>> answers, long reached) {
         List<CompletableFuture<AcquireAnswer>> rest = new ArrayList<>(answers);
@@ -127,9 +133,7 @@ final class LeaseScripts implements LeaseBatches {
                 releases.add(new LeaseRelease(granted, request.ticket()));
                 rest.set(
                         i,
-                        CompletableFuture.failedFuture(new IllegalStateException("Only " + reached + " of " + replicas
-                                + " replicas know of the lease on " + granted
-                                + ", which was given back. See coordination.redis.wait-replicas.")));
+                        CompletableFuture.failedFuture(new IllegalStateException("Only " + reached + " of " + replicas + " replicas acknowledged the lease on " + granted + ", so it was released. See coordination.redis.wait-replicas.")));
             }
         }
         release(releases).forEach(RedisDriver::await);
@@ -185,7 +189,10 @@ final class LeaseScripts implements LeaseBatches {
                 releases, invocations, run(connections.calls(), RELEASE, invocations), (release, answer) -> RELEASED);
     }
 
-    /** A lock that cannot be read counts as held, unless none can be. */
+    /**
+     * Returns the locks that are free. A lock that cannot be read counts as held, but the call fails if none can be
+     * read.
+     */
     List<Resource> free(List<Resource> awaited) {
         List<CompletableFuture<Boolean>> answers = areFree(awaited);
         List<Resource> free = IntStream.range(0, awaited.size())
@@ -207,7 +214,7 @@ final class LeaseScripts implements LeaseBatches {
                 (resource, answer) -> answer.equals(1L));
     }
 
-    /** Fails if Redis does not answer, and needs no other rights than locks. */
+    /** Fails if Redis does not respond. Requires only the permissions needed for locking. */
     void ping() {
         Object unused = connections.calls().call(FREE, List.of());
     }
@@ -244,7 +251,7 @@ final class LeaseScripts implements LeaseBatches {
         return invocations;
     }
 
-    /** Gives each request its part of the answer of its script. */
+    /** Maps each request to its part of the script's reply. */
     private static <R, A> List<CompletableFuture<A>> answers(
             List<R> requests,
             List<Invocation> invocations,
@@ -259,7 +266,7 @@ final class LeaseScripts implements LeaseBatches {
                 answers.add(results.get(i).thenApply(all -> {
                     if (all.get(index) instanceof String error) {
                         throw new InvalidDataAccessApiUsageException(
-                                "Redis has refused a command on " + keys.get(index) + ": " + error);
+                                "Redis rejected a command on " + keys.get(index) + ": " + error);
                     }
                     return read.apply(request, all.get(index));
                 }));
@@ -268,7 +275,9 @@ final class LeaseScripts implements LeaseBatches {
         return answers;
     }
 
-    /** The length of the name separates it from the key, whatever they contain. */
+    /**
+     * Includes the length of the name, so that the name and the key are unambiguous whatever characters they contain.
+     */
     private String key(Resource resource) {
         return prefix + ":lock:" + resource.name().length() + ":" + resource.name() + ":" + resource.key();
     }

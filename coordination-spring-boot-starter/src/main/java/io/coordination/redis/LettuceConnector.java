@@ -21,16 +21,21 @@ import java.util.function.Supplier;
 import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
-/** Opens connections with the application's Lettuce client, beside the one that it shares and its pool. Each new one asks Sentinel or DNS for the master again. */
+/**
+ * Opens connections with the application's Lettuce client, in addition to its shared connection and its pool. Each new
+ * connection resolves the master again through Sentinel or DNS.
+ */
 final class LettuceConnector {
 
-    /** @param onClose gives back what else belongs to the connection */
+    /** @param onClose releases any other resources associated with the connection */
     record Open(
             StatefulConnection<byte[], byte[]> connection,
             RedisClusterAsyncCommands<byte[], byte[]> commands,
             Runnable onClose) {
 
-        /** Fails the commands that wait, which Lettuce would otherwise send after a reconnect. */
+        /**
+         * Closes the connection and fails the pending commands, which Lettuce would otherwise send after reconnecting.
+         */
         void close() {
             Object unused = closeIfOpen(connection);
             onClose.run();
@@ -40,7 +45,10 @@ final class LettuceConnector {
     private final LettuceConnectionFactory factory;
     private final FactoryRestart restart;
 
-    /** Lettuce waits for a server that stands still as long as for a command, a minute by default. */
+    /**
+     * Connects in the background, because Lettuce waits for an unresponsive server for the full command timeout, one
+     * minute by default.
+     */
     private final Executor connecting = Workers.onDemand("coordination-redis-connect");
 
     private final Executor afterASecond = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, connecting);
@@ -51,7 +59,10 @@ final class LettuceConnector {
         this.factory = factory;
     }
 
-    /** Lettuce warns of a second close. The application's client closes all connections when it stops. */
+    /**
+     * Lettuce logs a warning if a connection is closed twice, and the application's client closes all connections when
+     * it stops.
+     */
     static CompletableFuture<?> closeIfOpen(StatefulConnection<?, ?> connection) {
         boolean isClosed = connection instanceof RedisChannelHandler<?, ?> handler && handler.isClosed();
         return isClosed ? CompletableFuture.completedFuture(true) : connection.closeAsync();
@@ -75,7 +86,7 @@ final class LettuceConnector {
                 StatefulConnection::close);
     }
 
-    /** A server of a cluster that does not answer may have been replaced. Asks at most once a second. */
+    /** Refreshes the cluster topology at most once a second, because an unresponsive server may have been replaced. */
     void refreshTopology() {
         if (factory.isRunning()
                 && factory.getNativeClient() instanceof RedisClusterClient cluster
@@ -101,7 +112,10 @@ final class LettuceConnector {
         }
     }
 
-    /** Only the factory knows a fixed list of master and replicas. It gives a pipeline a connection of its own. */
+    /**
+     * Opens a connection through the factory, because only the factory knows a static master/replica configuration. The
+     * factory uses a dedicated connection for each pipeline.
+     */
     @SuppressWarnings({"unchecked", "deprecation"})
     private Open openThroughFactory() {
         RedisConnection pipeline = factory.getConnection();

@@ -33,7 +33,10 @@ import org.springframework.data.redis.RedisSystemException;
 import org.springframework.data.redis.connection.convert.Converters;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
-/** One connection of Lettuce. It is replaced when it goes silent, which Lettuce itself never notices. */
+/**
+ * A driver that uses a single Lettuce connection. The connection is replaced when it stops responding, which Lettuce
+ * does not detect.
+ */
 final class LettuceDriver implements RedisDriver {
 
     private static final Duration REPLICATION = Duration.ofSeconds(1);
@@ -41,7 +44,7 @@ final class LettuceDriver implements RedisDriver {
     private final LettuceConnectionFactory factory;
     private final LettuceConnector connector;
 
-    /** Null before the first call, and after a failure. */
+    /** The current connection attempt, or null before the first call and after a failure. */
     private final AtomicReference<@Nullable CompletableFuture<Open>> current = new AtomicReference<>();
 
     private final ReentrantLock opening = new ReentrantLock();
@@ -116,10 +119,10 @@ final class LettuceDriver implements RedisDriver {
         if (isCluster()) {
             throw RedisDriver.withoutReplicas();
         }
-        // Redis counts the replicas that have the writes of one connection
+        // WAIT counts the replicas that acknowledged the writes of the same connection
         Open open = translated(open());
         List<CompletableFuture<List<?>>> answers = run(open, script, invocations);
-        // A script that Redis does not know yet is sent again, and would come after the WAIT
+        // A script that Redis has not cached yet is resent, and would otherwise arrive after the WAIT
         answers.forEach(answer -> answer.handle((result, failure) -> true).join());
         return new Replicated(
                 answers, await(open, open.commands().waitForReplication(replicas, REPLICATION.toMillis())));
@@ -139,12 +142,12 @@ final class LettuceDriver implements RedisDriver {
 
             @Override
             public void close() {
-                // Two threads close it at once
+                // Two threads may close the subscription concurrently
                 if (!isClosing.getAndSet(true)) {
                     Object unused = LettuceConnector.closeIfOpen(connection)
                             .whenComplete((done, failure) -> closed.complete(true));
                 }
-                // Until the close has ended, a stopping client would close it again
+                // Wait for the close to complete, or a stopping client would close the connection again
                 closed.completeOnTimeout(false, 1, TimeUnit.SECONDS).join();
             }
         };
@@ -172,7 +175,7 @@ final class LettuceDriver implements RedisDriver {
         }
     }
 
-    /** Callers that come meanwhile share one attempt to connect. */
+    /** Returns the current connection, opening one if necessary. Concurrent callers share one connection attempt. */
     private CompletableFuture<Open> open() {
         opening.lock();
         try {
@@ -194,7 +197,10 @@ final class LettuceDriver implements RedisDriver {
         return RedisDriver.await(checked(open, withTimeout(answer)));
     }
 
-    /** Gives the connection up if it is silent or leads to a replica. In a cluster, a server that refuses connections must not cost the calls of the others. */
+    /**
+     * Discards the connection if it times out or points to a replica. In a cluster, one server that refuses connections
+     * must not fail the calls to the other servers.
+     */
     private <T> CompletableFuture<T> checked(Open open, CompletableFuture<T> answer) {
         return answer.exceptionally(wrapped -> {
             Throwable failure = cause(wrapped);
@@ -230,11 +236,11 @@ final class LettuceDriver implements RedisDriver {
 
     private RuntimeException translated(Throwable failure) {
         if (failure instanceof TimeoutException) {
-            return new QueryTimeoutException("Redis has not answered within " + TIMEOUT.toSeconds() + " s.", failure);
+            return new QueryTimeoutException("Redis did not respond within " + TIMEOUT.toSeconds() + " s.", failure);
         }
         RuntimeException known =
                 failure instanceof RuntimeException thrown ? factory.translateExceptionIfPossible(thrown) : null;
-        return known != null ? known : new RedisSystemException("Redis has failed: " + failure, failure);
+        return known != null ? known : new RedisSystemException("Redis call failed: " + failure, failure);
     }
 
     private static Throwable cause(Throwable failure) {

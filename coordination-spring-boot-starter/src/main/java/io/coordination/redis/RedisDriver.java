@@ -7,29 +7,32 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
-/** Runs the scripts and subscriptions of the stores on a Redis client. Safe for any thread. Failures are those of Spring Data Redis. */
+/**
+ * Runs the scripts and subscriptions of the stores on a Redis client. Thread-safe. Failures are reported as Spring Data
+ * Redis exceptions.
+ */
 interface RedisDriver extends AutoCloseable {
 
-    /** How long Redis may take to answer. */
+    /** The maximum time to wait for a reply from Redis. */
     Duration TIMEOUT = Duration.ofSeconds(5);
 
     /** In a cluster, all keys of one invocation must be in one slot. */
     record Invocation(List<String> keys, List<String> arguments) {}
 
-    /** @param replicas how many have the writes */
+    /** @param replicas the number of replicas that acknowledged the writes */
     record Replicated(List<CompletableFuture<List<?>>> answers, long replicas) {}
 
-    /** A subscription on a connection of its own. */
+    /** A subscription on a dedicated connection. */
     interface Listening extends AutoCloseable {
 
-        /** Throws if Redis does not answer on this connection. */
+        /** Throws an exception if Redis does not respond on this connection. */
         void ping();
 
         @Override
         void close();
     }
 
-    /** Returns the answer, or throws the failure of a call. */
+    /** Waits for a call and returns its reply, or throws its failure. */
     static <T> T await(CompletableFuture<T> answer) {
         try {
             return answer.join();
@@ -40,18 +43,24 @@ interface RedisDriver extends AutoCloseable {
 
     static IllegalStateException withoutReplicas() {
         return new IllegalStateException(
-                "coordination.redis.wait-replicas needs Lettuce, which Spring Boot uses by default, and no Redis Cluster.");
+                "coordination.redis.wait-replicas requires Lettuce, which Spring Boot uses by default," + " and is not supported with Redis Cluster.");
     }
 
     boolean isCluster();
 
-    /** Whether {@link #run} returns at once. Its futures then complete on a thread of the client, which must not be blocked. */
+    /**
+     * Whether {@link #run} returns immediately. If so, its futures complete on a client thread, which must not be
+     * blocked.
+     */
     boolean isAsynchronous();
 
-    /** Sends all invocations without waiting in between. Texts in answers are strings, and numbers are longs. */
+    /**
+     * Sends all invocations without waiting for replies in between. Replies contain text as strings and numbers as
+     * longs.
+     */
     List<CompletableFuture<List<?>>> run(Script script, List<Invocation> invocations);
 
-    /** Runs one invocation, and blocks until Redis has answered. */
+    /** Runs one invocation and blocks until Redis has replied. */
     default List<?> call(Script script, List<String> keys, String... arguments) {
         return await(
                 run(script, List.of(new Invocation(keys, List.of(arguments)))).get(0));
@@ -60,7 +69,10 @@ interface RedisDriver extends AutoCloseable {
     /** Returns a section of INFO for each server. */
     List<Properties> info(String section);
 
-    /** As {@link #run}, and waits up to a second for so many replicas to have the writes. The driver answers nothing else meanwhile. */
+    /**
+     * Like {@link #run}, but also waits up to a second for the given number of replicas to acknowledge the writes. The
+     * driver serves no other calls in the meantime.
+     */
     default Replicated runAndAwaitReplicas(Script script, List<Invocation> invocations, int replicas) {
         throw withoutReplicas();
     }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
-/** Keeps all jobs of an application in one hash of Redis, which does not expire. Each call is one script. */
+/** Stores all jobs of an application in one Redis hash, which does not expire. Each call runs a single script. */
 public final class RedisJobStore implements JobStore {
 
     private static final Script READ = Script.read("read-jobs");
@@ -25,7 +25,7 @@ public final class RedisJobStore implements JobStore {
     private final RedisDriver redis;
     private final List<String> key;
 
-    /** Instances with the same prefix share their jobs. */
+    /** Creates a store. Instances with the same prefix share their jobs. */
     public RedisJobStore(RedisConnectionFactory connections, String prefix) {
         this.redis = DedicatedRedisConnections.of(connections).calls();
         this.key = List.of(prefix + ":jobs");

@@ -13,13 +13,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /**
- * Keeps leases in one Redis. Any number of leases are taken, renewed or released in one script, by the clock of Redis, whose messages wake up waiters. A lock is a hash that stays for a day after its
- * last lease, so that its next token is larger. Without a hash, tokens begin at the clock.
+ * Stores leases in a single Redis. One script acquires, renews or releases any number of leases using the Redis clock,
+ * and Redis messages wake up waiters. Each lock is a hash that is retained for a day after its last lease, so that its
+ * next token is larger. If there is no hash, tokens start at the current time.
  *
- * <p>Redis copies to its replicas later. A replica that takes over may not know of the latest leases: two instances may then hold one lock, and only the fencing
- * tokens tell them apart. Waiting for replicas makes that rarer, but does not exclude it.
+ * <p>Redis replicates asynchronously, so a promoted replica may lack the latest leases. Two instances may then hold the
+ * same lock, and only their fencing tokens distinguish them. Waiting for replicas makes this less likely, but does not
+ * rule it out.
  *
- * <p>Threads: any. Blocking: until Redis has answered, or for 5 s with Lettuce and the timeout of the connection otherwise. Failure: as Spring Data Redis says.
+ * <p>Thread-safe. Calls block until Redis replies, for at most 5 s with Lettuce and the connection's timeout otherwise.
+ * Failures are reported as Spring Data Redis exceptions.
  */
 public final class RedisLeaseStore implements BlockingLeaseStore, AutoCloseable {
 
@@ -27,17 +30,17 @@ public final class RedisLeaseStore implements BlockingLeaseStore, AutoCloseable 
     private final LeaseScripts scripts;
 
     /**
-     * A store in one Redis.
+     * Creates a store.
      *
-     * @param prefix of all keys: instances with the same one share their locks
-     * @param replicas how many have to know of a grant before it counts; 0 to ask none
+     * @param prefix the prefix of all keys; instances with the same prefix share their locks
+     * @param replicas the number of replicas that must acknowledge a grant, or 0 not to wait for replicas
      */
     public RedisLeaseStore(RedisConnectionFactory connections, String prefix, int replicas) {
         this.connections = DedicatedRedisConnections.of(connections);
         this.scripts = new LeaseScripts(this.connections, prefix, wakeUps(prefix), replicas);
     }
 
-    /** The channel of the wake-ups. */
+    /** Returns the channel on which wake-ups are published. */
     static String wakeUps(String prefix) {
         return prefix + ":wake-ups";
     }
@@ -68,7 +71,7 @@ public final class RedisLeaseStore implements BlockingLeaseStore, AutoCloseable 
         return scripts;
     }
 
-    /** {@return those of these locks that are free} */
+    /** {@return the given locks that are currently free} */
     public List<Resource> free(List<Resource> awaited) {
         return scripts.free(awaited);
     }
@@ -78,9 +81,7 @@ public final class RedisLeaseStore implements BlockingLeaseStore, AutoCloseable 
         scripts.ping();
         Eviction eviction = Eviction.of(connections.calls());
         return eviction.removesLeases()
-                ? "Redis removes leases when its memory is full, as its maxmemory-policy is " + eviction.policy()
-                        + ": two instances can then hold one lock. Set the policy to noeviction, or give the locks a Redis of"
-                        + " their own: coordination.redis.connection-factory."
+                ? "Redis evicts leases when its memory is full, because its maxmemory-policy is " + eviction.policy() + ". Two instances can then hold the same lock." + " Set the policy to noeviction, or use a dedicated Redis for locks with" + " coordination.redis.connection-factory."
                 : null;
     }
 

@@ -11,7 +11,9 @@ import org.slf4j.Logger;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
-/** Carries packets in channels of Redis, one for each process. It listens while the application runs. */
+/**
+ * Transports packets over Redis channels, one for each instance. The mailbox listens while the application is running.
+ */
 public final class RedisMailbox implements Mailbox, SmartLifecycle {
     private static final Logger log = SanitizingLogger.named("io.coordination.discovery");
     private static final Script SEND = Script.read("send");
@@ -22,7 +24,7 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
     private volatile Consumer<String> receiver = text -> {};
     private volatile @Nullable RedisSubscription subscription;
 
-    /** The prefix is that of the store. */
+    /** Creates a mailbox that uses the same prefix as the store. */
     public RedisMailbox(RedisConnectionFactory connections, String prefix) {
         this.redis = DedicatedRedisConnections.of(connections).calls();
         this.prefix = prefix + ":mailbox:";
@@ -42,11 +44,11 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
     public void send(List<Packet> packets) {
         RedisSubscription own = subscription;
         if (own == null) {
-            throw new IllegalStateException("This application is stopped.");
+            throw new IllegalStateException("The application has been stopped.");
         }
-        // An answer that comes before the subscription would be lost
+        // A response that arrives before the subscription is active would be lost
         own.tried.join();
-        // The key is never written. In a cluster it sends all packets to one server, which keeps their order
+        // The key is never written. In a cluster it routes all packets to one server, which preserves their order
         Object unused = redis.call(
                 SEND,
                 List.of(prefix + address),
@@ -61,11 +63,11 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
                         redis,
                         prefix + address,
                         this::receive,
-                        failure -> log.info("Redis carries no messages at the moment; direct links do: {}", failure))
+                        failure -> log.info("Messages cannot currently be sent through Redis; direct links are not" + " affected: {}", failure))
                 .begin("coordination-mailbox");
     }
 
-    /** Redis carries texts of any length. */
+    /** Drops oversized packets, because Redis delivers messages of any length. */
     private void receive(String text) {
         if (text.length() <= Packet.MAXIMUM_LENGTH) {
             receiver.accept(text);
@@ -87,7 +89,7 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
         return subscription != null;
     }
 
-    /** Just after the connection factory. */
+    /** Starts right after the connection factory. */
     @Override
     public int getPhase() {
         return 1;

@@ -13,7 +13,9 @@ import java.util.Arrays;
 import java.util.List;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
-/** Registers processes in one hash of Redis, which expires with its last entry. A reserved node id has a key of its own. */
+/**
+ * Registers instances in one Redis hash, which expires with its last entry. Each reserved node id has a separate key.
+ */
 public final class RedisRegistry implements Registry, NodeIdReservations {
     private static final Script REGISTER = Script.read("register");
     private static final Script UNREGISTER = Script.read("unregister");
@@ -21,7 +23,7 @@ public final class RedisRegistry implements Registry, NodeIdReservations {
     private static final Script RESERVE = Script.read("reserve-node-id");
     private static final Script RELEASE = Script.read("release-node-id");
 
-    /** Longer than any valid registration. */
+    /** Larger than any valid registration. */
     private static final int MAXIMUM_BYTES = 4 * RegistrationReader.MAXIMUM_LENGTH;
 
     private final RedisDriver redis;
@@ -29,7 +31,7 @@ public final class RedisRegistry implements Registry, NodeIdReservations {
     private final String reservations;
     private final RegistrationReader reader;
 
-    /** Processes find each other if their prefix and their cluster are the same. */
+    /** Creates a registry. Instances discover each other if they use the same prefix and cluster. */
     public RedisRegistry(RedisConnectionFactory connections, String prefix, String cluster) {
         this.redis = DedicatedRedisConnections.of(connections).calls();
         this.key = prefix + ":instances:" + cluster;
@@ -57,7 +59,7 @@ public final class RedisRegistry implements Registry, NodeIdReservations {
                 Integer.toString(MAXIMUM_BYTES));
         List<Stored> registrations = new ArrayList<>();
         for (int i = 0; i + 1 < texts.size(); i += 2) {
-            // A later release may add lines
+            // A later version may add lines
             String[] lines = Arrays.copyOf(String.valueOf(texts.get(i + 1)).split("\n"), 4);
             registrations.add(new Stored(String.valueOf(texts.get(i)), lines[2], lines[3], lines[0], lines[1]));
         }

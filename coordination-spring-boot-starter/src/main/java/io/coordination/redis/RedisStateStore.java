@@ -16,10 +16,11 @@ import org.springframework.data.redis.core.Cursor;
 import org.springframework.data.redis.core.ScanOptions;
 
 /**
- * Keeps shared states in one Redis, each write as one script. A write that Redis has not copied or stored when it fails is lost; see {@link RedisLeaseStore}. States do not expire:
- * delete those that are no longer needed.
+ * Stores shared states in a single Redis, with one script for each write. If Redis fails before it has replicated or
+ * persisted a write, the write is lost; see {@link RedisLeaseStore}. States do not expire, so delete them when they are
+ * no longer needed.
  *
- * <p>Threads: any. Blocking: until Redis has answered.
+ * <p>Thread-safe. Calls block until Redis replies.
  */
 public final class RedisStateStore implements SharedStateStore {
 
@@ -31,7 +32,9 @@ public final class RedisStateStore implements SharedStateStore {
     private final RedisDriver redis;
     private final String prefix;
 
-    /** Puts a prefix before all keys: instances with the same one share their states. */
+    /**
+     * Creates a store that prepends the given prefix to all keys. Instances with the same prefix share their states.
+     */
     public RedisStateStore(RedisConnectionFactory connections, String prefix) {
         this.redis = DedicatedRedisConnections.of(connections).calls();
         this.connections = connections;
@@ -75,7 +78,10 @@ public final class RedisStateStore implements SharedStateStore {
         return text(written, 0).equals("1");
     }
 
-    /** {@return whether Redis has any state with this prefix; false if it does not allow {@code SCAN}} It scans the keys until it finds one. */
+    /**
+     * {@return whether Redis contains any state with this prefix, or false if {@code SCAN} is not allowed} Scans the
+     * keys until the first match.
+     */
     public boolean hasStates() {
         ScanOptions states = ScanOptions.scanOptions()
                 .match(prefix.replaceAll("[\\\\*?\\[\\]]", "\\\\$0") + ":state:*")
@@ -103,15 +109,15 @@ public final class RedisStateStore implements SharedStateStore {
         }
     }
 
-    /** If a state that Redis has removed began anew, a paid order would be unpaid again. */
+    /**
+     * An evicted state must not start over from its initial value: a paid order, for example, would become unpaid
+     * again.
+     */
     private void refuseIfRemoved(String machine, String key) {
         Eviction eviction = Eviction.of(redis);
         if (eviction.mayHaveRemovedStates()) {
             throw new IllegalStateException(
-                    "Redis has no state of " + machine + " [" + key
-                            + "], and may have removed it: its maxmemory-policy is "
-                            + eviction.policy() + ", and " + eviction.keys()
-                            + " keys were removed. Set the policy to noeviction, and restore what is missing; CONFIG RESETSTAT then lets new states begin.");
+                    "Redis has no state for " + machine + " [" + key + "] and may have evicted it: its maxmemory-policy is " + eviction.policy() + ", and " + eviction.keys() + " keys have been evicted. Set the policy to noeviction and restore the missing" + " states. Then run CONFIG RESETSTAT to allow new states.");
         }
     }
 

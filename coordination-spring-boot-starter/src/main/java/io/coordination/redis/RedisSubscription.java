@@ -8,11 +8,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Listens to one channel until it is ended, on one connection after another. A ping finds a connection that has gone silent. */
+/** Listens to one channel until stopped, reconnecting as needed. Periodic pings detect an unresponsive connection. */
 final class RedisSubscription {
     private static final Logger log = SanitizingLogger.named("io.coordination.lock");
 
-    /** Between two pings, and after a failure to subscribe. */
+    /** The delay between two pings, and after a failed attempt to subscribe. */
     private static final long PAUSE_SECONDS = 5;
 
     /** Completes when the first attempt has succeeded or failed. */
@@ -25,7 +25,7 @@ final class RedisSubscription {
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile RedisDriver.@Nullable Listening listening;
 
-    /** @param warning takes the first failure of each outage */
+    /** @param failureListener receives the first failure of each outage */
     RedisSubscription(RedisDriver redis, String channel, Consumer<String> receiver, Consumer<String> warning) {
         this.redis = redis;
         this.channel = channel;
@@ -44,7 +44,7 @@ final class RedisSubscription {
         ended.countDown();
         RedisDriver.Listening last = listening;
         if (last != null) {
-            // Before the application closes its client
+            // Close the subscription before the application closes its client
             last.close();
         }
     }
@@ -63,7 +63,7 @@ final class RedisSubscription {
             } catch (RuntimeException e) {
                 tried.complete(null);
                 if (listening != null) {
-                    log.debug("The connection that listens to {} is replaced", channel, e);
+                    log.debug("Replacing the connection that is subscribed to {}", channel, e);
                     continue;
                 }
                 if (!hasWarned && ended.getCount() > 0) {
@@ -90,7 +90,7 @@ final class RedisSubscription {
         try {
             receiver.accept(text);
         } catch (RuntimeException e) {
-            log.debug("A message of Redis cannot be read, and is dropped", e);
+            log.debug("Dropping an unreadable Redis message", e);
         }
     }
 }

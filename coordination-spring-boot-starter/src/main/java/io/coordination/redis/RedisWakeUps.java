@@ -12,8 +12,8 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /**
- * The wake-ups that Redis publishes when a lock is released or wanted. One connection listens. It is replaced when it breaks or goes silent, and when a paused context goes on. Losing a
- * message only delays waiters.
+ * Receives the wake-ups that Redis publishes when a lock is released or requested. A single connection listens. It is
+ * replaced when it breaks or stops responding, and when a paused context resumes. Losing a message only delays waiters.
  */
 public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseable {
 
@@ -25,10 +25,10 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
     private volatile @Nullable RedisSubscription listening;
 
     /**
-     * Begins to listen.
+     * Creates an instance and starts listening.
      *
-     * @param prefix that of the store
-     * @param self this process
+     * @param prefix the key prefix of the store
+     * @param self the id of this process
      */
     public RedisWakeUps(RedisConnectionFactory connections, String prefix, ProcessId self) {
         this.wakeUps = new SharedWakeUps(self, text -> {});
@@ -37,7 +37,7 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
         start();
     }
 
-    /** {@return the wake-ups, for the manager of locks} */
+    /** {@return the wake-ups to pass to the lock manager} */
     public SharedWakeUps wakeUps() {
         return wakeUps;
     }
@@ -55,7 +55,7 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
                             channel,
                             wakeUps::received,
                             failure -> log.warn(
-                                    "Redis sends no wake-ups at the moment. A waiter learns of a free lock up to a second late: {}",
+                                    "Wake-ups from Redis are currently unavailable." + " Waiters may notice a free lock up to a second late: {}",
                                     failure))
                     .begin("coordination-wake-ups");
         }

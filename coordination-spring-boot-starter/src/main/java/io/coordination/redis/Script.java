@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.data.redis.core.script.RedisScript;
 
-/** One of our Lua scripts, which Redis runs as one step. */
+/** One of the starter's Lua scripts, which Redis runs atomically. */
 @SuppressWarnings("rawtypes")
 record Script(RedisScript<List> text) {
 
-    /** Joins these files. */
+    /** Concatenates the given files into one script. */
     static Script read(String... names) {
         return new Script(RedisScript.of(Stream.of(names).map(Script::file).collect(Collectors.joining()), List.class));
     }

@@ -17,7 +17,10 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.core.RedisCallback;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** Any client of Spring Data Redis, with its own timeouts and its own way to replace connections. Jedis does both by default. */
+/**
+ * A driver for any Spring Data Redis client. It relies on the client to apply timeouts and to replace broken
+ * connections, both of which Jedis does by default.
+ */
 final class TemplateDriver implements RedisDriver {
 
     private final RedisConnectionFactory connections;
@@ -27,7 +30,7 @@ final class TemplateDriver implements RedisDriver {
     TemplateDriver(RedisConnectionFactory connections) {
         this.connections = connections;
         this.redis = new StringRedisTemplate(connections);
-        // Saves a proxy for each call
+        // Avoids creating a proxy for each call
         this.redis.setExposeConnection(true);
     }
 
@@ -48,7 +51,10 @@ final class TemplateDriver implements RedisDriver {
         return false;
     }
 
-    /** Sends an invocation alone if its pipeline has failed. That loads the script, and follows a slot that has moved. */
+    /**
+     * Sends an invocation individually if it failed in the pipeline. This loads the script and follows a slot that has
+     * moved.
+     */
     @Override
     public List<CompletableFuture<List<?>>> run(Script script, List<Invocation> invocations) {
         Map<Invocation, List<?>> pipelined = invocations.size() > 1 && isCluster()
@@ -65,7 +71,7 @@ final class TemplateDriver implements RedisDriver {
                             invocation.keys(),
                             invocation.arguments().toArray());
                 } catch (RuntimeException failed) {
-                    // Each further attempt could take a timeout
+                    // Each further attempt could block for a full timeout
                     failure = failed;
                 }
             }
@@ -73,12 +79,12 @@ final class TemplateDriver implements RedisDriver {
                     answer != null
                             ? CompletableFuture.completedFuture(answer)
                             : CompletableFuture.failedFuture(
-                                    Objects.requireNonNull(failure, "A script always has an answer.")));
+                                    Objects.requireNonNull(failure, "A script must return a reply.")));
         }
         return answers;
     }
 
-    /** In a cluster, each name begins with the address of its server and a dot. */
+    /** In a cluster, each property name is prefixed with the address of its server and a dot. */
     @Override
     public List<Properties> info(String section) {
         @Nullable
