@@ -11,7 +11,8 @@ import java.lang.annotation.Target;
 import org.springframework.core.annotation.AliasFor;
 
 /**
- * A method that runs as an operation: in its turn, for a limited time, and undone if it does not succeed.
+ * Runs the annotated method as an operation: it waits for its turn, runs with a timeout, and is rolled back if it does
+ * not succeed.
  *
  * <pre>{@code
  * @AtomicOperation(name = "charge", id = "#order.id", key = "#order.customer", timeout = "5s", rollback = "refund")
@@ -22,125 +23,146 @@ import org.springframework.core.annotation.AliasFor;
  * void refund(Order order, RollbackContext context) { ... }
  * }</pre>
  *
- * <p>Turns are given by the {@link io.coordination.operation.AtomicOperationExecutor} of the application, within this JVM.
- * Together with {@link WithLock} on the same method the operation acquires the lease when its turn comes, and holds it until it
- * is over, rollback included. A lease that is lost meanwhile cancels the operation.
+ * <p>Operations are scheduled by the {@link io.coordination.operation.AtomicOperationExecutor} of the application,
+ * within this
+ * JVM.
+ * If the method also has {@link WithLock}, the operation acquires the lease when its turn begins and holds it until it
+ * has finished, including any rollback. Losing the lease cancels the operation.
  *
- * <p>Return types: a method that returns a {@code CompletionStage}, {@code CompletableFuture}, {@code Mono} or {@code Flux} keeps
- * its turn until that has completed; all others keep it until they return. {@code Mono} and {@code Flux} are an operation of
- * their own for each subscription, without blocking; all others wait for their turn on the calling thread and run there. A
- * cancelled future or subscription cancels the operation. Inside the method the operation is reached by {@link
- * io.coordination.operation.AtomicOperationExecutor#current()}, in a {@code Mono} or {@code Flux} as the value of the key {@code
- * OperationContext.class} in the Reactor context. A suspending Kotlin function or a {@code Flow} waits without a thread, and the operation follows
+ * <p>Return types: a method that returns a {@code CompletionStage}, {@code CompletableFuture}, {@code Mono} or
+ * {@code Flux} keeps
+ * its turn until the result completes; other methods keep it until they return. Each subscription to a {@code Mono} or
+ * {@code Flux} is a separate operation that waits without blocking; other methods wait and run on the calling thread.
+ * Canceling the future or subscription cancels the operation. Inside the method, the operation is available from {@link
+ * io.coordination.operation.AtomicOperationExecutor#current()}, or, for a {@code Mono} or {@code Flux}, under the key
+ * {@code
+ * OperationContext.class} in the Reactor context. A suspending Kotlin function or a {@code Flow} waits without blocking
+ * a thread, and the operation follows
  * its coroutine across threads.
  *
- * <p>A call from within another operation runs within the turn of that one. If it succeeds and the outer one fails later, it is
- * rolled back then.
+ * <p>A call from within another operation shares the turn of the outer operation. If the nested operation succeeds and
+ * the outer operation later fails, both are rolled back.
  *
- * <p>The caller gets what the method throws, after the rollback. {@link
- * io.coordination.operation.OperationTimeoutException}, {@link io.coordination.operation.OperationCancelledException}, {@link
- * io.coordination.operation.OperationRejectedException} and {@link io.coordination.operation.DependencyFailedException} say that
- * the operation did not end, or not begin. A method that runs on the calling thread and does not heed the interrupt of a time-out
- * delays its caller.
+ * <p>An exception thrown by the method reaches the caller after the rollback. {@link
+ * io.coordination.operation.OperationTimeoutException}, {@link io.coordination.operation.OperationCancelledException},
+ * {@link
+ * io.coordination.operation.OperationRejectedException} and {@link io.coordination.operation.DependencyFailedException}
+ * indicate that the operation did not complete or did not start. A method that runs on the calling thread and ignores
+ * the interrupt caused by a timeout delays its caller.
  *
- * <p>Order: as that of {@link WithLock}. A transaction of the same method has completed before success is told or operations
- * begin that depend on it; the rollback runs after it, in a transaction of its own if it has one. In a transaction of the caller the
- * key is held until that has ended, and the rollback runs afterwards, also if only the transaction was rolled back. Each call that {@code @Async}
- * passes on is an operation on the thread that runs it, each attempt of {@code @Retryable} is one of its own.
+ * <p>Advice order: the same as for {@link WithLock}. A transaction declared on the same method completes before success
+ * is reported or dependent operations start. The rollback method runs after that transaction, in a separate transaction
+ * if it declares one. If the caller has a transaction, the key is held until that transaction ends and the rollback
+ * runs afterwards, even if only the transaction was rolled back. With {@code @Async}, each call is an operation on the
+ * thread that executes it. With {@code @Retryable}, each attempt is a separate operation.
  *
- * <p>An annotation that cannot work (a private, static or final method, an unreadable expression, a wrong duration, an unknown name or a circle
- * in {@link #dependsOn()}, a rollback method that does not fit) stops the application at start-up. A call from within the same
- * object does not pass through the proxy.
+ * <p>An invalid declaration (a private, static or final method, a malformed expression or duration, an unknown name or
+ * a cycle in {@link #dependsOn()}, an incompatible rollback method) fails application startup. Self-invocation bypasses
+ * the proxy.
  *
- * <p>Durations are written as {@code 5s}, {@code 100ms} or {@code PT5S}; in texts {@code ${...}} stands for a property. An attribute that is not
- * given here is as the executor has it by default.
+ * <p>Durations are written as {@code 5s}, {@code 100ms} or {@code PT5S}. String attributes support {@code ${...}}
+ * property placeholders. Attributes that are not set use the executor's defaults.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 public @interface AtomicOperation {
 
-    /** The order of the advice, that of {@link WithLock}. */
+    /** The order of the advice, which is the same as for {@link WithLock}. */
     int ORDER = WithLock.ORDER;
 
-    /** {@return the same as {@link #name()}} */
+    /** {@return an alias for {@link #name()}} */
     @AliasFor("name")
     String value() default "";
 
     /**
-     * {@return what kind of operation it is, for people and meters, and for {@link #dependsOn()}} Taken literally. Simple name of the class, a dot
-     * and the name of the method by default.
+     * {@return the name of the operation, used for display, in meters and in {@link #dependsOn()}} It is a literal, not
+     * an expression. Defaults to the simple class name, a dot and the method name.
      */
     @AliasFor("value")
     String name() default "";
 
     /**
-     * {@return a SpEL expression over the arguments that says which operation of this name a call is} Its id is then the name, a colon, and this
-     * value; while an operation of an id is not over, {@link #whenDuplicate()} decides about others. Without it each call has an id of its own. Its
-     * value must not be null, blank, a collection or an array, and the name must not contain a colon.
+     * {@return a SpEL expression over the arguments that identifies a call among the operations with this name} The
+     * operation id is the name, a colon and this value. While an operation is unfinished, {@link #whenDuplicate()}
+     * determines how other calls with its id are handled. By default, each call has a unique id. The value must not be
+     * null, blank, a collection or an array, and the name must not contain a colon.
      */
     String id() default "";
 
     /**
-     * {@return a SpEL expression over the arguments: operations whose values are the same never overlap, whatever their names} Its value must not be
-     * null, blank, a collection or an array.
+     * {@return a SpEL expression over the arguments that yields the key; operations with the same key never overlap,
+     * regardless of their names} The value must not be null, blank, a collection or an array.
      */
     String key() default "";
 
     /**
-     * {@return the operations that have to succeed first} A name of annotated operations stands for the one whose {@link #id()} has the same value as that of this
-     * one; both need one. A text with a {@code #} is a SpEL expression for the id of an operation, or for several, as the executor knows them.
+     * {@return the operations that must succeed first} The name of an annotated operation refers to the call whose
+     * {@link #id()} has the same value as this operation's, so both must declare an id. An entry that contains
+     * {@code #} is a SpEL expression that yields one or more operation ids as known to the executor.
      */
     String[] dependsOn() default {};
 
     /**
-     * {@return the name of a method of the same class, or of one above, that undoes what this one does} It takes the arguments of this one, or these
-     * and at the end a {@link io.coordination.operation.RollbackContext} or a {@code Throwable}, or only a {@code RollbackContext}, or nothing. If it
-     * returns a {@code CompletionStage}, {@code Mono} or {@code Flux}, its completion is awaited. It may be tried several times. A method that the
-     * proxy of the bean has is called by way of it, with whatever advice it has.
+     * {@return the name of a method in the same class or a superclass that undoes the work of the annotated method} The
+     * rollback method takes the same arguments (optionally followed by a
+     * {@link io.coordination.operation.RollbackContext} or a {@code Throwable}), only a {@code RollbackContext}, or no
+     * arguments. If it returns a {@code CompletionStage}, {@code Mono} or {@code Flux}, its completion is awaited. It
+     * may be attempted several times. If the bean's proxy exposes the method, it is called through the proxy, so its
+     * advice applies.
      */
     String rollback() default "";
 
-    /** {@return how urgent it is; one value, or none for not given} */
+    /** {@return the priority; a single value, or empty for the default} */
     Priority[] priority() default {};
 
-    /** {@return how long the method may take, from its turn; {@code none} for no limit} */
+    /** {@return the maximum execution time, measured from the start of the turn; {@code none} for no limit} */
     String timeout() default "";
 
-    /** {@return how long the turn may take to come, dependencies included; {@code none} for no limit} */
+    /** {@return the maximum time to wait for the turn, including dependencies; {@code none} for no limit} */
     String queueTimeout() default "";
 
-    /** {@return how long all may take, from the call to the end of the method; {@code none} for no limit} */
+    /** {@return the maximum total time from the call to the end of the method; {@code none} for no limit} */
     String deadline() default "";
 
-    /** {@return how often a method that threw is tried again, in the same turn and before anything is undone; -1 for not given} */
+    /**
+     * {@return how many times a failed method is retried, within the same turn and before any rollback; -1 for the
+     * default}
+     */
     int retries() default -1;
 
-    /** {@return the pause before the first retry, doubled before each further one} */
+    /** {@return the delay before the first retry, which doubles with each subsequent retry} */
     String retryBackoff() default "";
 
-    /** {@return how long the rollback may take, with all its attempts} */
+    /** {@return the maximum duration of the rollback, including all attempts} */
     String rollbackTimeout() default "";
 
-    /** {@return how often a rollback that throws is tried in all; -1 for not given} */
+    /** {@return the maximum number of attempts for a failing rollback; -1 for the default} */
     int rollbackAttempts() default -1;
 
-    /** {@return whether a thread that runs the method is interrupted when the method is to end; one value, or none for not given} */
+    /**
+     * {@return whether the thread that runs the method is interrupted when the operation is asked to stop; a single
+     * value, or empty for the default}
+     */
     boolean[] interrupt() default {};
 
-    /** {@return how long a method that is to end may take to leave before it counts as abandoned} */
+    /** {@return how long the method may keep running after being asked to stop before it is considered abandoned} */
     String cancelGrace() default "";
 
-    /** {@return what then happens to its turn; one value, or none for not given} */
+    /** {@return what happens to the turn of an abandoned method; a single value, or empty for the default} */
     OnAbandoned[] onAbandoned() default {};
 
-    /** {@return what happens if the {@link #id()} is that of an operation that is not over; one value, or none for not given} */
+    /**
+     * {@return what happens if an unfinished operation has the same {@link #id()}; a single value, or empty for the
+     * default}
+     */
     WhenDuplicate[] whenDuplicate() default {};
 
     /**
-     * {@return whether the operation is also undone if its instance dies} It is written to a journal in the application's database before the method
-     * runs, and needs a {@link #name()}. Another instance then calls the rollback with the arguments from the journal. With an {@link #id()}, a later
-     * call on any instance gets the stored result.
+     * {@return whether the operation is also rolled back if its instance crashes} A durable operation is written to a
+     * journal in the application's database before the method runs, and requires a {@link #name()}. After a crash,
+     * another instance calls the rollback method with the arguments from the journal. If {@link #id()} is set, a later
+     * call on any instance returns the stored result.
      */
     boolean durable() default false;
 

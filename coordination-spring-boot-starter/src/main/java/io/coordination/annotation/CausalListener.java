@@ -8,73 +8,85 @@ import java.lang.annotation.Target;
 import org.springframework.core.annotation.AliasFor;
 
 /**
- * A method that is given the messages of a topic, from all instances, in causal order: each after the messages that its publisher had seen.
+ * Marks a method that receives the messages of a topic from all instances in causal order: each message is delivered
+ * after the messages that its publisher had seen.
  *
  * <pre>{@code
  * @CausalListener("seats")
  * void onReserved(SeatReserved reserved) { ... }
  * }</pre>
  *
- * <p>It takes the payload, or a {@link io.coordination.causal.ReceivedMessage} of the payload, or both, and returns nothing. The type of the
- * payload is the one that is declared here, generics included, whatever was published.
+ * <p>The method takes the payload, or a {@link io.coordination.causal.ReceivedMessage} of the payload, or both, and
+ * returns void. The payload is read as the declared parameter type, including generics, regardless of the type that was
+ * published.
  *
- * <p>Returning acknowledges the message. If the method throws, it gets the message again after a pause, and messages that depend on it wait; after {@link
- * #attempts()} it becomes a dead letter. A message may be given again after the method has done its work, if the process ends before that is known:
- * the method must be idempotent, or run {@link #oncePerApplication()}.
+ * <p>Returning acknowledges the message. If the method throws, the message is redelivered after a delay, and dependent
+ * messages wait. Once the {@link #attempts()} are exhausted, the message becomes a dead letter. A handled message may
+ * also be redelivered if the process exits before the acknowledgment is recorded, so the method must be idempotent or
+ * use {@link #oncePerApplication()}.
  *
- * <p>Each instance is given each message, unless the listener runs once per application. Calls pass through the proxy of the bean, so that {@code @Transactional} and {@link WithLock} work. The
- * bean is looked up for each message: a lazy one is created by the first.
+ * <p>Every instance receives every message, unless the listener runs once per application. Calls go through the bean's
+ * proxy, so {@code @Transactional} and {@link WithLock} work. The
+ * bean is looked up for each message, so a lazy bean is created when the first message arrives.
  *
- * <p>An annotation that cannot work (a private or static method, other parameters, a result, a wrong duration, two listeners of one name) stops the
- * application at start-up.
+ * <p>An invalid declaration (a private or static method, unsupported parameters, a return value, a malformed duration,
+ * a duplicate listener name) fails application startup.
  *
- * <p>Durations are written as {@code 5s}, {@code 100ms} or {@code PT5S}; in texts {@code ${...}} stands for a property. {@code
- * coordination.messages.topics.<topic>} goes before what is said here.
+ * <p>Durations are written as {@code 5s}, {@code 100ms} or {@code PT5S}. String attributes support {@code ${...}}
+ * property placeholders.
+ * {@code
+ * coordination.messages.topics.<topic>} takes precedence over the attributes.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 public @interface CausalListener {
 
-    /** {@return the same as {@link #topic()}} */
+    /** {@return an alias for {@link #topic()}} */
     @AliasFor("topic")
     String value() default "";
 
-    /** {@return the topic whose messages the method gets} */
+    /** {@return the topic to listen to} */
     @AliasFor("value")
     String topic() default "";
 
     /**
-     * {@return what the subscriber is called in logs, meters and the inbox; one of its own within the application, and the same in all instances}
-     * Name of the bean, a dot and the name of the method by default.
+     * {@return the name of the subscriber in logs, meters and the inbox; must be unique within the application and the
+     * same on all instances} Defaults to the bean name, a dot and the method name.
      */
     String name() default "";
 
-    /** {@return how many messages are handled at once, of those that do not depend on each other; 1 for one after another} */
+    /** {@return the maximum number of independent messages that are handled concurrently; 1 for sequential handling} */
     int concurrency() default 1;
 
-    /** {@return how often a message is given to the method if that fails, before it becomes a dead letter} */
+    /** {@return the maximum number of delivery attempts before a message becomes a dead letter} */
     int attempts() default 5;
 
-    /** {@return how long one call may take before it is interrupted} It has failed if it then throws. */
+    /**
+     * {@return how long a single call may run before it is interrupted} The call counts as failed if it then throws.
+     */
     String timeout() default "30s";
 
     /**
-     * {@return whether each instance handles each message once, however often it is killed and started again under the same node id} The method runs in one
-     * transaction with the record of handling. Three instances still handle a message three times: see {@link #oncePerApplication()}. Needs a database; see
-     * {@link io.coordination.jdbc.JdbcInbox} for what that includes.
+     * {@return whether each instance handles each message exactly once, even if it is killed and restarted with the
+     * same node id} The method runs in the same transaction that records the message as handled. Three instances still
+     * handle a message three times: see {@link #oncePerApplication()}. Requires a database; see
+     * {@link io.coordination.jdbc.JdbcInbox} for details.
      */
     boolean exactlyOnce() default false;
 
     /**
-     * {@return whether one instance handles each message, once for the whole application} The method runs in one transaction with the record of handling. The
-     * topic must be durable. Unless they are set, {@link #concurrency()} is 4 on each instance, and 35 {@link #attempts()} take about 15 minutes.
+     * {@return whether each message is handled once for the whole application, by a single instance} The method runs in
+     * the same transaction that records the message as handled. The topic must be durable. In this mode,
+     * {@link #concurrency()} defaults to 4 per instance and {@link #attempts()} defaults to 35, which take about 15
+     * minutes.
      */
     boolean oncePerApplication() default false;
 
     /**
-     * {@return a SpEL expression over the parameters, such as {@code #order.id}} Only with {@link #oncePerApplication()}. Messages with the same key are handled
-     * one at a time, in commit order. Without a key, any message may overtake any other.
+     * {@return a SpEL expression over the parameters, such as {@code #order.id}} Requires
+     * {@link #oncePerApplication()}. Messages with the same key are handled one at a time, in commit order. Without a
+     * key, any message may overtake any other.
      */
     String key() default "";
 }

@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 import org.springframework.core.annotation.AliasFor;
 
 /**
- * A method that runs on one instance only: on the one that leads a group.
+ * Runs the annotated method only on the instance that is the leader of a group.
  *
  * <pre>{@code
  * @Scheduled(fixedDelay = 5000)
@@ -16,21 +16,23 @@ import org.springframework.core.annotation.AliasFor;
  * void expire() { ... }
  * }</pre>
  *
- * <p>Elsewhere the call is skipped, or fails with {@link io.coordination.election.NotLeaderException}. When this instance leads no more, or is to
- * stop, the thread of the method is interrupted; leadership is handed over when the method has returned. It can be lost under the method all the same:
- * the fencing token of {@link io.coordination.lock.DistributedLockManager#current()} is the term, and protects the data then. A call under which
- * leadership was lost ends with {@link io.coordination.lock.LeaseLostException}.
+ * <p>On other instances, the call is skipped or fails with {@link io.coordination.election.NotLeaderException}. When
+ * this instance loses leadership or is asked to stop, the thread that runs the method is interrupted, and leadership is
+ * handed over once the method has returned. Leadership can still be lost while the method is running: the fencing token
+ * of {@link io.coordination.lock.DistributedLockManager#current()} is the term, and protects the data in that case. A
+ * call during which leadership was lost fails with {@link io.coordination.lock.LeaseLostException}.
  *
- * <p>Order: around {@link WithLock} and {@link AtomicOperation} of the same method, and thereby around {@code @Transactional}. The method does its
- * work before it returns: one that returns a {@code CompletionStage}, {@code Mono} or {@code Flux} stops the application at start-up, as does an
- * unknown group, or a method that no proxy can intercept. A suspending Kotlin function or a {@code Flow} works, and is cancelled instead of interrupted.
+ * <p>Advice order: outside {@link WithLock} and {@link AtomicOperation} on the same method, and therefore outside
+ * {@code @Transactional}. The method must be synchronous: a return type of {@code CompletionStage}, {@code Mono} or
+ * {@code Flux} fails application startup, as does an unknown group or a method that cannot be proxied. A suspending
+ * Kotlin function or a {@code Flow} is supported, and is canceled instead of interrupted.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 public @interface LeaderOnly {
 
-    /** {@return the same as {@link #group()}} */
+    /** {@return an alias for {@link #group()}} */
     @AliasFor("group")
     String value() default "";
 
@@ -38,14 +40,17 @@ public @interface LeaderOnly {
     @AliasFor("value")
     String group() default "";
 
-    /** {@return what happens on an instance that does not lead} */
+    /** {@return what happens on an instance that is not the leader} */
     Elsewhere elsewhere() default Elsewhere.SKIP;
 
-    /** The policy for a call on an instance that does not lead. */
+    /** The policy for a call on an instance that is not the leader. */
     enum Elsewhere {
-        /** The call is skipped. For methods that return void or {@code Optional}, which is empty then. */
+        /**
+         * The call is skipped. Supported for methods that return void or {@code Optional}; the latter return an empty
+         * result.
+         */
         SKIP,
-        /** The call ends with {@link io.coordination.election.NotLeaderException}, which names the leader. */
+        /** The call fails with {@link io.coordination.election.NotLeaderException}, which names the leader. */
         FAIL
     }
 }

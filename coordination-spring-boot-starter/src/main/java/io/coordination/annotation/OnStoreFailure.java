@@ -1,11 +1,14 @@
 package io.coordination.annotation;
 
-/** The policy for the call of a method whose lock is not obtained because the store that arbitrates does not answer. */
+/** The policy for a call whose lock cannot be acquired because the store is unavailable. */
 public enum OnStoreFailure {
-    /** The call ends with {@link io.coordination.lock.LockNotAcquiredException}. */
+    /** The call fails with {@link io.coordination.lock.LockNotAcquiredException}. */
     FAIL,
-    /** The method is not run; the call ends without a result. */
+    /** The method is skipped, and the call returns without a result. */
     SKIP,
-    /** The method runs without its lock, with a warning in the log: for work that must be done, and may be done by several at once. */
+    /**
+     * The method runs without its lock, and a warning is logged. Intended for work that must be done and is safe to run
+     * concurrently.
+     */
     PROCEED
 }

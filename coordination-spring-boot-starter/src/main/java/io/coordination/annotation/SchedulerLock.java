@@ -8,7 +8,8 @@ import java.lang.annotation.Target;
 import org.springframework.core.annotation.AliasFor;
 
 /**
- * A scheduled method that runs once for each tick, on one of the instances. The store remembers the last tick, and runs never overlap.
+ * Runs a scheduled method once per tick, on one of the instances. The store records the last tick, and runs never
+ * overlap.
  *
  * <pre>{@code
  * @Scheduled(cron = "0 0 * * * *")
@@ -16,8 +17,9 @@ import org.springframework.core.annotation.AliasFor;
  * public void sendInvoices() { ... }
  * }</pre>
  *
- * <p>Each call takes the lock, as {@link WithLock} does, and is skipped while the lock is busy. A direct call does only that, and is no tick. The lease
- * renews itself for as long as the method runs, so its length is not a guess at how long that may be.
+ * <p>Each call acquires the lock, as {@link WithLock} does, and is skipped while the lock is busy. A direct call also
+ * acquires the lock, but does not count as a tick. The lease is renewed automatically while the method runs, so its
+ * duration does not have to cover the execution time.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
@@ -25,33 +27,42 @@ import org.springframework.core.annotation.AliasFor;
 @WithLock(waitAtMost = "0s", whenBusy = WhenBusy.SKIP)
 public @interface SchedulerLock {
 
-    /** {@return as {@link WithLock#name()}} */
+    /** {@return an alias for {@link WithLock#name()}} */
     @AliasFor(annotation = WithLock.class)
     String name() default "";
 
-    /** {@return as {@link WithLock#key()}} */
+    /** {@return an alias for {@link WithLock#key()}} */
     @AliasFor(annotation = WithLock.class)
     String key() default "";
 
-    /** {@return how often a tick is repeated because the instance died during its run; at most 100} The method must tolerate a second run. */
+    /**
+     * {@return how many times a tick is retried if the instance crashes during the run; at most 100} The method must
+     * tolerate a second run.
+     */
     int retriesAfterCrash() default 0;
 
-    /** {@return how many missed ticks are made up, each with one run; at most 1,000} These are the latest ones, so 1 means one run after any outage. */
+    /**
+     * {@return how many missed ticks are caught up, with one run each; at most 1,000} The most recent ticks are used,
+     * so 1 means a single run after any outage.
+     */
     int catchUp() default 0;
 
-    /** {@return as {@link WithLock#minimumHold()}} */
+    /** {@return an alias for {@link WithLock#minimumHold()}} */
     @AliasFor(annotation = WithLock.class)
     String minimumHold() default "";
 
-    /** {@return as {@link WithLock#lease()}} */
+    /** {@return an alias for {@link WithLock#lease()}} */
     @AliasFor(annotation = WithLock.class)
     String lease() default "";
 
-    /** {@return as {@link WithLock#maximumHold()}} */
+    /** {@return an alias for {@link WithLock#maximumHold()}} */
     @AliasFor(annotation = WithLock.class)
     String maximumHold() default "";
 
-    /** {@return as {@link WithLock#onStoreFailure()}} By default a run is left out, with a warning, such as while the application has just started. */
+    /**
+     * {@return an alias for {@link WithLock#onStoreFailure()}} By default, the run is skipped with a warning. This can
+     * happen right after application startup, for example.
+     */
     @AliasFor(annotation = WithLock.class)
     OnStoreFailure[] onStoreFailure() default OnStoreFailure.SKIP;
 }

@@ -1,9 +1,9 @@
 package io.coordination.annotation;
 
-/** The policy for the call of a method whose lock is not obtained because others hold it. */
+/** The policy for a call whose lock cannot be acquired because another caller holds it. */
 public enum WhenBusy {
-    /** The call ends with {@link io.coordination.lock.LockNotAcquiredException}. */
+    /** The call fails with {@link io.coordination.lock.LockNotAcquiredException}. */
     FAIL,
-    /** The method is not run; the call ends without a result. */
+    /** The method is skipped, and the call returns without a result. */
     SKIP
 }

@@ -11,7 +11,7 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AliasFor;
 
 /**
- * A method that runs under a lease on a named resource, so that one caller at a time is inside.
+ * Runs the annotated method under a lease on a named resource, so that only one caller executes it at a time.
  *
  * <pre>{@code
  * @WithLock(name = "seat", key = "#seat.id")
@@ -19,34 +19,41 @@ import org.springframework.core.annotation.AliasFor;
  * public Ticket reserve(Seat seat) { ... }
  * }</pre>
  *
- * <p>A lease can end while the method runs. Its fencing token is what protects the data then; inside the method it is
- * reached by {@link io.coordination.lock.DistributedLockManager#current()}, in a {@code Mono} or {@code Flux} as the value
- * of the key {@code Lease.class} in the Reactor context. If the lease is lost, a transaction under it is not committed and
- * the call ends with {@link io.coordination.lock.LeaseLostException}; an exception of the method itself wins and carries
- * the loss as a suppressed one.
+ * <p>A lease can end while the method runs. In that case, its fencing token protects the data. Inside the method, the
+ * lease is available from {@link io.coordination.lock.DistributedLockManager#current()}, or, for a {@code Mono} or
+ * {@code Flux}, under the key {@code Lease.class} in the Reactor context. If the lease is lost, a transaction inside
+ * the lock is not committed and the call fails with {@link io.coordination.lock.LeaseLostException}. An exception
+ * thrown by the method takes precedence and carries the loss as a suppressed exception.
  *
- * <p>Several locks: repeat the annotation, or let the key be a collection or an array, such as <code>{#from, #to}</code>. The call gets all locks or
- * none, as {@link io.coordination.lock.LockSet} describes, and its lease stands for all of them. An overriding method with its own annotations does not
- * inherit further ones.
+ * <p>Several locks: repeat the annotation, or let the key be a collection or an array, such as <code>{#from,
+ * #to}</code>. The call acquires all locks or
+ * none, as {@link io.coordination.lock.LockSet} describes, and its lease covers all of them. An overriding method that
+ * declares its own annotations does not inherit any others.
  *
  * <p>Return types: the lock is held until a {@code CompletionStage}, {@code CompletableFuture}, {@code Mono} or {@code
- * Flux} has completed or was cancelled, and for all others until the method returns. {@code Mono} and {@code Flux} acquire
- * on each subscription, without blocking; all others block the calling thread while they wait. An R2DBC transaction is
- * checked before its commit. Other reactive transactions inside the lock are not; {@link OnLost#INTERRUPT} cancels them.
+ * Flux} completes or is canceled; for other types, it is held until the method returns. {@code Mono} and {@code Flux}
+ * acquire the lock on each subscription, without blocking; other methods block the calling thread while they wait. An
+ * R2DBC transaction is
+ * checked before its commit. Other reactive transactions inside the lock are not; {@link OnLost#INTERRUPT} cancels
+ * them.
  *
- * <p>Kotlin: a suspending function, and each collection of a {@code Flow}, waits without a thread, and holds the lock until it has ended. The lease
+ * <p>Kotlin: a suspending function, and each collection of a {@code Flow}, waits without blocking a thread, and holds
+ * the lock until it completes. The lease
  * follows the coroutine across threads.
  *
- * <p>Order: the lock is taken before a transaction of the same method begins and released after it has completed, and is
- * taken within {@code @Async} and anew for each attempt of {@code @Retryable}. The arguments of a {@code @Validated} bean are checked before. A call from within a transaction keeps the
+ * <p>Advice order: the lock is acquired before a transaction declared on the same method begins, and released after it
+ * completes. It is acquired inside {@code @Async}, and separately for each attempt of {@code @Retryable}. The arguments
+ * of a {@code @Validated} bean are validated first. A call from within a transaction keeps the
  * lock until that transaction has completed.
  *
- * <p>As with every Spring proxy, a call from within the same object does not pass through it; {@link
- * io.coordination.lock.DistributedLockManager#run} serves there. An annotation that cannot work (a private, static or final method, an
- * unreadable key, a wrong duration) stops the application at start-up.
+ * <p>As with every Spring proxy, self-invocation is not intercepted; use
+ * {@link io.coordination.lock.DistributedLockManager#run} instead. An invalid declaration (a private, static or final
+ * method, a malformed key or duration) fails application startup.
  *
- * <p>Durations are written as {@code 5s}, {@code 100ms} or {@code PT5S}; in texts {@code ${...}} stands for a property.
- * An attribute that is not given here is as {@code coordination.locks} says; {@code coordination.locks.names.<name>} goes before both.
+ * <p>Durations are written as {@code 5s}, {@code 100ms} or {@code PT5S}. String attributes support {@code ${...}}
+ * property placeholders. Attributes that are not set default to the {@code coordination.locks} properties;
+ * {@code coordination.locks.names.<name>}
+ * takes precedence over both.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
@@ -54,66 +61,74 @@ import org.springframework.core.annotation.AliasFor;
 @Repeatable(WithLock.List.class)
 public @interface WithLock {
 
-    /** The order of the advice: around that of {@code @Transactional}, whose order is the lowest unless it was changed. */
+    /** The order of the advice. It runs outside {@code @Transactional}, which has the lowest precedence by default. */
     int ORDER = Ordered.LOWEST_PRECEDENCE - 1000;
 
-    /** {@return the same as {@link #name()}} */
+    /** {@return an alias for {@link #name()}} */
     @AliasFor("name")
     String value() default "";
 
-    /** {@return the name of the lock, taken literally} Simple name of the class, a dot and the name of the method by default. */
+    /** {@return the name of the lock, as a literal} Defaults to the simple class name, a dot and the method name. */
     @AliasFor("value")
     String name() default "";
 
     /**
-     * {@return a SpEL expression over the arguments that says which of the resources of this name is meant, such as {@code #order.id}} Empty where
-     * there is only one. A collection or an array locks each of its elements. A key must not be null or blank, and a call must have at least one lock.
+     * {@return a SpEL expression over the arguments that identifies the resource to lock, such as {@code #order.id}}
+     * Leave it empty if the name refers to a single resource. A collection or an array locks each of its elements. A
+     * key must not be null or blank, and a call must have at least one lock.
      */
     String key() default "";
 
-    /** {@return how long the lease outlives its holder's last successful renewal} */
+    /** {@return how long the lease remains valid after the last successful renewal} */
     String lease() default "";
 
-    /** {@return how long to wait for the lease; {@code 0s} tries once} {@code retryInterval} times {@code maxRetries} by default. */
+    /**
+     * {@return how long to wait for the lease; {@code 0s} tries once} Defaults to {@code retryInterval} times
+     * {@code maxRetries}.
+     */
     String waitAtMost() default "";
 
-    /** {@return the least pause between a waiter's attempts, unless a release wakes it} */
+    /** {@return the minimum delay between a waiter's attempts, unless a release wakes the waiter} */
     String retryInterval() default "";
 
-    /** {@return how many retry intervals to wait where {@code waitAtMost} is not given; -1 for not given} */
+    /** {@return how many retry intervals to wait if {@code waitAtMost} is not set; -1 for the default} */
     int maxRetries() default -1;
 
-    /** {@return when the lease ends although the method goes on} */
+    /** {@return the maximum time the lease is held, even if the method is still running} */
     String maximumHold() default "";
 
-    /** {@return whether the lease renews itself while the method runs; one value, or none for not given} */
+    /**
+     * {@return whether the lease is renewed automatically while the method runs; a single value, or empty for the
+     * default}
+     */
     boolean[] renew() default {};
 
-    /** {@return what a lost lease does to the method; one value, or none for not given} */
+    /** {@return what happens to the method if the lease is lost; a single value, or empty for the default} */
     OnLost[] onLost() default {};
 
     /**
-     * {@return what happens when others hold the lock until the wait ends; one value, or none for not given} {@link WhenBusy#SKIP} is for methods
-     * that return void, {@code Optional}, {@code Mono}, {@code Flux}, or a {@code CompletionStage} of {@code Void} or {@code Optional}.
+     * {@return what happens if the lock is still busy when the wait times out; a single value, or empty for the
+     * default} {@link WhenBusy#SKIP} is for methods that return void, {@code Optional}, {@code Mono}, {@code Flux}, or
+     * a {@code CompletionStage} of {@code Void} or {@code Optional}.
      */
     WhenBusy[] whenBusy() default {};
 
     /**
-     * {@return what happens when the store that arbitrates does not answer until the wait ends; one value, or none for not given} {@link
-     * OnStoreFailure#PROCEED} is not for {@code Mono}, {@code Flux} and operations.
+     * {@return what happens if the store is still unavailable when the wait times out; a single value, or empty for the
+     * default} {@link OnStoreFailure#PROCEED} is not supported for {@code Mono}, {@code Flux} and operations.
      */
     OnStoreFailure[] onStoreFailure() default {};
 
-    /** {@return for how long others are kept out at least, though the method was quicker; see {@link SchedulerLock}} */
+    /** {@return the minimum time the lock is held, even if the method returns earlier; see {@link SchedulerLock}} */
     String minimumHold() default "";
 
     /**
-     * {@return how many callers may be inside at once for each key, on all instances together; from 1 to 1,000} All methods that use a lock name must
-     * have the same number.
+     * {@return the maximum number of concurrent callers per key, across all instances; from 1 to 1,000} All methods
+     * that use the same lock name must declare the same number.
      */
     int permits() default 1;
 
-    /** Holds the repeated annotations of a method. The compiler writes it. */
+    /** Container for repeated annotations, added implicitly by the compiler. */
     @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
     @Retention(RetentionPolicy.RUNTIME)
     @Documented

@@ -11,8 +11,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the requests that arrive during one call to the database together in the next one, without a timer. Callers wait, so their number bounds the
- * queue. The calls run on a worker: an interrupt of one caller must not break the connection of all. Safe for any thread.
+ * Collects the requests that arrive during a database call and sends them as one batch in the next call, without a
+ * timer. Callers block, so their number bounds the queue. The calls run on a worker thread, so that interrupting one
+ * caller does not break the shared connection. Thread-safe.
  */
 final class Batches<T, R extends @Nullable Object> {
 
@@ -24,14 +25,14 @@ final class Batches<T, R extends @Nullable Object> {
     private final Deque<Request<T, R>> waiting = new ArrayDeque<>();
     private boolean isSending;
 
-    /** @param call sends a batch, and returns the answers for its items */
+    /** @param call sends a batch and returns a function that maps each item to its result */
     Batches(Executor workers, int maximumSize, Function<List<T>, Function<T, R>> call) {
         this.workers = workers;
         this.maximumSize = maximumSize;
         this.call = call;
     }
 
-    /** Waits for the answer. An interrupt does not end the wait, and stays set. */
+    /** Waits uninterruptibly for the result, preserving the thread's interrupt status. */
     R send(T item) {
         Request<T, R> request = new Request<>(item, new CompletableFuture<>());
         boolean starts;
@@ -85,7 +86,8 @@ final class Batches<T, R extends @Nullable Object> {
                 split(batch, refused);
                 return;
             }
-            // The database does not answer. Requests that have waited for this call would wait as long again.
+            // The database is unavailable. Fail the queued requests too, rather than making them wait for another
+            // timeout.
             List<Request<T, R>> all = new ArrayList<>(batch);
             synchronized (waiting) {
                 all.addAll(waiting);
@@ -95,7 +97,7 @@ final class Batches<T, R extends @Nullable Object> {
         }
     }
 
-    /** One locked or refused row must not fail the others. */
+    /** Retries each half separately, so that one locked or rejected row does not fail the whole batch. */
     private void split(List<Request<T, R>> batch, RuntimeException failure) {
         if (batch.size() == 1) {
             batch.get(0).answer().completeExceptionally(failure);

@@ -13,9 +13,11 @@ import org.springframework.transaction.support.ResourceHolderSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * The transaction that the calling thread has on a data source. Only this class decides whether a statement is part of it.
+ * The calling thread's transaction on a data source. This is the only class that decides whether a statement
+ * participates in that transaction.
  *
- * <p>It belongs to the caller: it is neither committed nor rolled back here, no statement is repeated in it, and the caller gets every exception.
+ * <p>The transaction belongs to the caller: this class never commits it, rolls it back or retries a statement in it,
+ * and all exceptions propagate to the caller.
  */
 final class CallersTransaction {
 
@@ -35,18 +37,18 @@ final class CallersTransaction {
         return dataSource;
     }
 
-    /** Runs statements in this transaction. Meanwhile its connection has a network timeout. */
+    /** Runs statements in this transaction, with a temporary network timeout on its connection. */
     <T> T runInside(Function<JdbcTemplate, T> statements) {
         return Objects.requireNonNull(jdbc.execute((Connection connection) ->
                 NetworkTimeout.during(connection, () -> tables.explaining(connection, () -> statements.apply(jdbc)))));
     }
 
-    /** Runs statements in this transaction, or outside if the thread has none. */
+    /** Runs statements in this transaction, or without a transaction if the thread has none. */
     <T> T run(Function<JdbcTemplate, T> statements) {
         return isActive() ? runInside(statements) : runOutside(statements);
     }
 
-    /** Runs statements each of which is committed at once. They are repeated after a deadlock and the like. */
+    /** Runs statements in auto-commit mode. They are retried after transient failures such as deadlocks. */
     <T> T runOutside(Function<JdbcTemplate, T> statements) {
         return own.run(alone -> {
             Dialect.of(alone).limitLockWait(alone);
@@ -54,21 +56,24 @@ final class CallersTransaction {
         });
     }
 
-    /** Whether what the thread writes now is committed or rolled back with this transaction. */
+    /** Whether the thread's writes are currently committed or rolled back with this transaction. */
     boolean isActive() {
         return isAnyActive() && (hasBegun(dataSource) || isEnlisted());
     }
 
-    /** Whether the thread has a transaction on any data source that has not ended. */
+    /** Whether the thread has an active transaction on any data source. */
     boolean isAnyActive() {
-        // Before afterCompletion Spring removes only the synchronizations
+        // Spring clears only the synchronizations before it calls afterCompletion
         return TransactionSynchronizationManager.isActualTransactionActive()
                 && TransactionSynchronizationManager.isSynchronizationActive()
                 && !(TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder connection
                         && EndedTransactions.contain(connection));
     }
 
-    /** Tells whether this transaction was committed, when it has ended; at once if the thread has none. */
+    /**
+     * Notifies the callback after completion whether this transaction was committed. Without a transaction, the
+     * callback runs immediately.
+     */
     void afterCompletion(Consumer<Boolean> stays) {
         if (isActive()) {
             Runnable unused = Outcome.tell(stays);
@@ -78,8 +83,9 @@ final class CallersTransaction {
     }
 
     /**
-     * Whether a transaction manager has begun a transaction on a data source. The manager of JDBC marks its connection. That of JPA binds one that is not synchronized with the
-     * transaction, whereas Spring synchronizes those that it binds within transactions of others.
+     * Whether a transaction manager has begun a transaction on the data source. The JDBC manager marks its connection.
+     * The JPA manager binds a connection that is not synchronized with the transaction, whereas connections that Spring
+     * binds during another manager's transaction are synchronized.
      */
     private static boolean hasBegun(DataSource dataSource) {
         var manager = new DataSourceTransactionManager(dataSource) {
@@ -95,17 +101,20 @@ final class CallersTransaction {
                         && !connection.isSynchronizedWithTransaction();
     }
 
-    /** Whether the transaction is one of JTA, in which every connection takes part. */
+    /** Whether this is a JTA transaction, in which every connection is enlisted. */
     private boolean isEnlisted() {
         return !isOfOneResource()
                 && Boolean.FALSE.equals(jdbc.execute((Connection connection) -> {
-                    // Some pools let a connection take part only when it has a first statement
+                    // Some pools enlist a connection only when its first statement is created
                     connection.createStatement().close();
                     return connection.getAutoCommit();
                 }));
     }
 
-    /** A manager of one resource binds that without a synchronization. JTA binds nothing, and what is bound later has one. */
+    /**
+     * A single-resource transaction manager binds its resource without a synchronization. JTA binds nothing, and
+     * resources that are bound later have a synchronization.
+     */
     private static boolean isOfOneResource() {
         int bound = 0;
         for (var resource : TransactionSynchronizationManager.getResourceMap().entrySet()) {

@@ -1,15 +1,15 @@
 package io.coordination.jdbc;
 
 /**
- * The values with which a ticket asks for a row of the lock table.
+ * The values with which a ticket claims a row of the lock table.
  *
- * @param owner the text of the ticket
- * @param ticket its microseconds
- * @param lease in microseconds
+ * @param owner the ticket in string form
+ * @param ticket the ticket's timestamp, in microseconds
+ * @param lease the lease duration, in microseconds
  */
 record Claim(String id, String name, String key, String owner, long ticket, String thread, long lease) {
 
-    /** In the order of {@link TakeRules#row}. */
+    /** Returns the values in the order expected by {@link TakeRules#row}. */
     Object[] values() {
         return new Object[] {id, name, key, owner, ticket, thread, lease};
     }

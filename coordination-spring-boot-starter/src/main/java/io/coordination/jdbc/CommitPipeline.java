@@ -17,9 +17,9 @@ import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Sends a last statement together with the commit of a transaction on PostgreSQL. That saves a round trip, and a paused process cannot stop between the
- * two. It works only with Spring's own manager for JDBC, which does nothing between its last listener and the commit. Others, such as that of JPA, write
- * during their commit.
+ * Sends the final statement of a PostgreSQL transaction together with the commit. This saves a round trip, and the
+ * process cannot pause between the two. It works only with Spring's own JDBC transaction manager, which does nothing
+ * between its last listener and the commit. Other managers, such as the JPA manager, write during their commit.
  */
 final class CommitPipeline implements TransactionExecutionListener {
 
@@ -45,7 +45,7 @@ final class CommitPipeline implements TransactionExecutionListener {
         this.manager = manager;
     }
 
-    /** Null unless the manager is the plain one of this data source. */
+    /** Returns null unless the manager is a plain {@link JdbcTransactionManager} for this data source. */
     static @Nullable CommitPipeline attachTo(@Nullable PlatformTransactionManager manager, DataSource dataSource) {
         if (!(manager instanceof JdbcTransactionManager plain)
                 || plain.getClass() != JdbcTransactionManager.class
@@ -53,7 +53,7 @@ final class CommitPipeline implements TransactionExecutionListener {
             return null;
         }
         CommitPipeline pipeline = new CommitPipeline(plain);
-        // A copy, as transactions may be running
+        // Copy the list, because transactions may be running
         List<TransactionExecutionListener> listeners = new ArrayList<>(plain.getTransactionExecutionListeners());
         listeners.add(pipeline);
         plain.setTransactionExecutionListeners(listeners);
@@ -61,9 +61,9 @@ final class CommitPipeline implements TransactionExecutionListener {
     }
 
     /**
-     * Returns false if the transaction of the calling thread must run the statement itself.
+     * Schedules the statement to be sent with the commit. Returns false if the caller must run the statement itself.
      *
-     * @param around runs the statement and the commit, or throws
+     * @param wrapper runs the statement and the commit, or throws
      */
     boolean sendWithCommit(CallersTransaction transaction, Sql statement, Consumer<Runnable> around) {
         Open current = open.get().peek();
@@ -74,7 +74,8 @@ final class CommitPipeline implements TransactionExecutionListener {
                 || !transaction.runInside(jdbc -> Dialect.of(jdbc).canPipeline(jdbc))) {
             return false;
         }
-        // If the statement fails, the server skips the commit. After the commit, the manager's own sends nothing.
+        // If the statement fails, the server skips the commit. Otherwise, the manager's subsequent commit sends
+        // nothing.
         current.commit = () -> around.accept(() ->
                 transaction.runInside(jdbc -> jdbc.execute(statement.text() + "; commit", (PreparedStatement both) -> {
                     new ArgumentPreparedStatementSetter(statement.values()).setValues(both);

@@ -8,8 +8,9 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Writes the time of the commit into the messages of a transaction, just before that commit. So a transaction that publishes first and
- * commits last comes last in the log. A message that is published during the commit keeps the time of its insert.
+ * Stamps the messages of a transaction with the commit time, just before the commit. As a result, a transaction that
+ * publishes first but commits last appears last in the log. A message that is published during the commit keeps its
+ * insert time.
  */
 final class CommitTime implements TransactionSynchronization {
 
@@ -25,7 +26,7 @@ final class CommitTime implements TransactionSynchronization {
         this.transaction = transaction;
     }
 
-    /** That of the calling thread's transaction. */
+    /** Returns the synchronization for the calling thread's transaction, registering one if necessary. */
     static CommitTime of(DurableTables tables, CallersTransaction transaction) {
         if (TransactionSynchronizationManager.getResource(tables) instanceof CommitTime bound) {
             return bound;
@@ -67,7 +68,10 @@ final class CommitTime implements TransactionSynchronization {
         }
     }
 
-    /** Later callbacks may publish, or begin another transaction. With JTA the last one may come on another thread. */
+    /**
+     * Unbinds early, because later callbacks may publish or begin another transaction. With JTA,
+     * {@link #afterCompletion} may run on another thread.
+     */
     @Override
     public void beforeCompletion() {
         suspend();

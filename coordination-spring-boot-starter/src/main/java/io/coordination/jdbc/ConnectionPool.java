@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The few connections of {@link DedicatedConnections}. They are opened when needed, and closed when idle. One is kept free for renewals. HikariCP cannot do this job: it is
- * optional, and cannot reserve a connection.
+ * A small connection pool for {@link DedicatedConnections}. Connections are opened on demand and closed when idle, and
+ * one is reserved for renewals. HikariCP is not suitable here: it is an optional dependency and cannot reserve a
+ * connection.
  */
 final class ConnectionPool implements AutoCloseable {
 
@@ -27,12 +28,12 @@ final class ConnectionPool implements AutoCloseable {
 
     private static final int SIZE = 3;
 
-    /** A connection that was unused for longer is tested first. */
+    /** A connection that has been idle for longer than this is validated before use. */
     private static final long TRUSTED_FOR = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final int TEST_TIMEOUT_SECONDS = 2;
 
-    /** So that a change of the credentials or of the server's address takes effect. */
+    /** Connections are replaced at this age, so that changes to the credentials or the server address take effect. */
     private static final long MAXIMUM_AGE = TimeUnit.MINUTES.toNanos(10);
 
     enum Purpose {
@@ -52,13 +53,13 @@ final class ConnectionPool implements AutoCloseable {
     private final Semaphore all = new Semaphore(SIZE, true);
     private final Semaphore others = new Semaphore(SIZE - 1, true);
 
-    /** The one that was used last is first, so that the others become idle. */
+    /** Most recently used first, so that surplus connections reach the idle timeout. */
     private final Deque<Entry> idle = new ConcurrentLinkedDeque<>();
 
     private final AtomicBoolean isCleanupPlanned = new AtomicBoolean();
     private volatile boolean isClosed;
 
-    /** @param idleTimeout an unused connection is closed after this time, or at most twice as much */
+    /** @param idleTimeout an unused connection is closed after one to two times this duration */
     ConnectionPool(SqlCall<Connection> opener, Duration idleTimeout) {
         this.opener = opener;
         this.idleTimeout = idleTimeout.toNanos();
@@ -66,7 +67,7 @@ final class ConnectionPool implements AutoCloseable {
                 this.idleTimeout, TimeUnit.NANOSECONDS, Workers.onDemand("coordination-connections"));
     }
 
-    /** @param timeout how long to wait for a connection that is in use */
+    /** @param timeout how long to wait for a free connection */
     <T> T use(Purpose purpose, Duration timeout, Work<T> work) throws SQLException {
         if (purpose == Purpose.RENEWAL) {
             return useAny(timeout, work);
@@ -90,7 +91,7 @@ final class ConnectionPool implements AutoCloseable {
                 if (failure instanceof Exception exception && SqlErrors.isOfTheStatement(exception)) {
                     keep(entry);
                 } else {
-                    // After a failover, a connection can be alive and lead to a server that only reads
+                    // After a failover, a connection can be alive but point to a read-only server
                     close(entry);
                 }
                 throw failure;
@@ -106,13 +107,12 @@ final class ConnectionPool implements AutoCloseable {
         try {
             if (!permits.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw new SQLTransientConnectionException(
-                        "All connections of the starter have waited for the database for " + timeout.toMillis()
-                                + " ms.");
+                        "Timed out after " + timeout.toMillis() + " ms: all dedicated connections are waiting for the database.");
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new SQLTransientConnectionException(
-                    "Interrupted while waiting for a connection of the starter.", interrupted);
+                    "Interrupted while waiting for a dedicated connection.", interrupted);
         }
     }
 
@@ -125,7 +125,7 @@ final class ConnectionPool implements AutoCloseable {
             } else if (now - entry.usedAt() < TRUSTED_FOR || entry.connection().isValid(TEST_TIMEOUT_SECONDS)) {
                 return entry;
             } else {
-                // The others have most likely died with it
+                // The other idle connections are most likely broken too
                 close(entry);
                 closeIdle(each -> true);
             }
@@ -152,7 +152,7 @@ final class ConnectionPool implements AutoCloseable {
         }
     }
 
-    /** Later calls open a connection each. */
+    /** Closes the idle connections. After this, each call opens its own connection. */
     @Override
     public void close() {
         isClosed = true;
@@ -171,7 +171,7 @@ final class ConnectionPool implements AutoCloseable {
         try {
             entry.connection().close();
         } catch (SQLException broken) {
-            log.debug("A connection of the locks could not be closed", broken);
+            log.debug("Failed to close a dedicated connection", broken);
         }
     }
 }

@@ -19,9 +19,9 @@ import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.util.ClassUtils;
 
 /**
- * How a pool opens its connections.
+ * The settings with which a pool opens its connections.
  *
- * @param driver opens a connection with the pool's address, credentials and properties
+ * @param driver opens a connection with the pool's URL, credentials and properties
  */
 record ConnectionRecipe(
         SqlCall<Connection> driver,
@@ -55,7 +55,10 @@ record ConnectionRecipe(
         };
     }
 
-    /** The connection commits each statement, whatever the pool's do. It runs one further statement first, unless that is null. */
+    /**
+     * Opens a connection in auto-commit mode, regardless of the pool's setting. Also runs the statement returned by
+     * {@code setUp}, unless it is null.
+     */
     Connection open(Function<Dialect, @Nullable String> setUp) throws SQLException {
         Connection connection = driver.run();
         try {

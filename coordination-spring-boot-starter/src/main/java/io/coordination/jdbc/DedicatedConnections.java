@@ -19,13 +19,16 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.datasource.AbstractDataSource;
 
 /**
- * Connections for locks that do not come from the pool of the application, which may be full. They are opened with that pool's settings, read anew each time. {@link JdbcLeaseStore},
- * {@link JdbcRegistry}, {@link TableMailbox} and {@link PostgresWakeUps} share three of them. {@link #getConnection()} opens a further one, to listen on.
+ * Connections for locks that bypass the application's pool, which may be exhausted. They are opened with that pool's
+ * settings, which are re-read each time. {@link JdbcLeaseStore}, {@link JdbcRegistry}, {@link TableMailbox} and
+ * {@link PostgresWakeUps} share three connections. {@link #getConnection()} opens an additional connection for
+ * listening.
  *
- * <p>Before the first use, it checks that such a connection leads to the same table as one of the pool. If it does not, or cannot be opened, the pool is used, and the log warns once.
- * That is tried again each minute.
+ * <p>Before first use, this class verifies that a dedicated connection reaches the same table as a pooled one. If it
+ * does not, or cannot be opened, the application's pool is used and a warning is logged once. The check is repeated
+ * every minute.
  *
- * <p>Threads: any.
+ * <p>This class is thread-safe.
  */
 public final class DedicatedConnections extends AbstractDataSource implements AutoCloseable {
 
@@ -35,7 +38,7 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
     private static final long RETRY_AFTER = TimeUnit.MINUTES.toNanos(1);
     private static final int CHECK_TIMEOUT_MILLIS = 10_000;
 
-    /** Where the statements of a connection go. */
+    /** The database and schema that a connection points to. */
     private record Destination(
             String url, @Nullable String catalog, @Nullable String schema, boolean hasTable) {}
 
@@ -49,15 +52,14 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
     private volatile boolean isUsable;
     private volatile long checkAt = System.nanoTime();
 
-    /** Opens nothing yet. */
+    /** Creates an instance without opening any connections. */
     public DedicatedConnections(DataSource application, LockTable table) {
         this(
                 application,
                 table.name(),
                 dialect -> null,
                 reason -> log.warn(
-                        "Locks cannot open connections of their own, and use the pool of the application: {}. While that pool is exhausted, no lock is granted"
-                                + " or renewed. Give the locks a DataSource of their own, and name it in coordination.jdbc.data-source.",
+                        "Locks cannot open dedicated connections and use the application's pool" + " instead: {}. While that pool is exhausted, no lock is granted or renewed." + " Define a separate DataSource for locks and set its name in" + " coordination.jdbc.data-source.",
                         reason));
     }
 
@@ -72,30 +74,32 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
         this.usesPool = usesPool;
     }
 
-    /** Connections for durable topics, whose work a full pool only delays. */
+    /** Creates connections for durable topics, which an exhausted pool only delays. */
     static DedicatedConnections forMessages(DataSource application, OutboxTable table) {
         return new DedicatedConnections(
                 application,
                 table.name(),
                 Dialect::idleTransactionTimeout,
                 reason -> log.info(
-                        "Durable topics cannot open connections of their own, and use the pool of the application: {}.",
+                        "Durable topics cannot open dedicated connections and use the application's" + " pool instead: {}.",
                         reason));
     }
 
-    /** Connections for the journal of durable operations. */
+    /** Creates connections for the journal of durable operations. */
     static DedicatedConnections forOperations(DataSource application, JournalTable table) {
         return new DedicatedConnections(
                 application,
                 table.name(),
                 Dialect::idleTransactionTimeout,
                 reason -> log.warn(
-                        "Durable operations cannot open connections of their own, and use the pool of the application: {}. While that pool is"
-                                + " exhausted, none begins. Make the pool larger than the number of concurrent transactions.",
+                        "Durable operations cannot open dedicated connections and use the" + " application's pool instead: {}. While that pool is exhausted, no durable" + " operation can start. Make the pool larger than the number of concurrent" + " transactions.",
                         reason));
     }
 
-    /** Opens a connection that the caller may keep. If that is impossible, it comes from the application's pool. */
+    /**
+     * Opens a connection that the caller may keep. Falls back to the application's pool if no dedicated connection can
+     * be opened.
+     */
     @Override
     public Connection getConnection() throws SQLException {
         return isUsable() ? open() : application.getConnection();
@@ -116,7 +120,10 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
         return application;
     }
 
-    /** Runs work on one of the shared connections; returns empty if the database refuses it, and the application's pool has to be used. */
+    /**
+     * Runs work on one of the shared connections. Returns empty if the database refuses the connection, in which case
+     * the application's pool must be used.
+     */
     <T> Optional<T> use(Purpose purpose, Duration timeout, Work<T> work) throws SQLException {
         try {
             return Optional.of(pool.use(purpose, timeout, work));
@@ -124,7 +131,7 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
             if (!SqlErrors.isRefusedLogin(failure)) {
                 throw failure;
             }
-            fallBack("the database refuses a further connection: " + failure.getMessage());
+            fallBack("the database refused an additional connection: " + failure.getMessage());
             return Optional.empty();
         }
     }
@@ -144,7 +151,7 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
         }
     }
 
-    /** Whether {@link #use} may be called. It waits for the application's pool when a check is due. */
+    /** Whether {@link #use} may be called. Blocks on the application's pool when a check is due. */
     boolean isUsable() throws SQLException {
         if (!isUsable && System.nanoTime() - checkAt >= 0) {
             checking.lock();
@@ -159,7 +166,10 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
         return isUsable;
     }
 
-    /** Throws if the pool has no connection either: then the database is down, and the next call checks again. */
+    /**
+     * Throws if the application's pool cannot provide a connection either. In that case the database is down, and the
+     * next call checks again.
+     */
     private void check() throws SQLException {
         Destination expected;
         try (Connection pooled = application.getConnection()) {
@@ -173,7 +183,7 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
         }
         if (!isUsable) {
             fallBack(
-                    "a connection with the settings of the pool leads to another database or schema, or has other rights");
+                    "a connection opened with the pool's settings points to a different database or" + " schema, or has different privileges");
         }
     }
 
@@ -188,7 +198,7 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
     private Destination destination(Connection connection) throws SQLException {
         int usualTimeout = NetworkTimeout.set(connection, CHECK_TIMEOUT_MILLIS);
         try {
-            // The parameters of a URL may show our timeouts
+            // Strip the URL parameters, which may include our timeouts
             String url = String.valueOf(connection.getMetaData().getURL()).replaceFirst("\\?.*", "");
             return new Destination(url, connection.getCatalog(), connection.getSchema(), hasTable(connection));
         } finally {

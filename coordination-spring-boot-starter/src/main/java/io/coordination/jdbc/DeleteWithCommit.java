@@ -10,14 +10,15 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 
 /**
- * Runs the transaction of one message on PostgreSQL, and sends the delete of its delivery together with the commit. That saves a third of
- * the round trips of a short listener. The application's manager takes part in this transaction, as it finds it by the data source.
+ * Runs the transaction for one message on PostgreSQL, and sends the statement that deletes its delivery together with
+ * the commit. This saves a third of the round trips for a short listener. The application's transaction manager joins
+ * this transaction, because it is bound to the same data source.
  */
 final class DeleteWithCommit extends JdbcTransactionManager {
 
     private static final long serialVersionUID = 1L;
 
-    /** The row was gone, and the transaction is rolled back. */
+    /** Signals that the row no longer exists and that the transaction is rolled back. */
     static final class NothingDeletedException extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
@@ -38,7 +39,7 @@ final class DeleteWithCommit extends JdbcTransactionManager {
         setTransactionExecutionListeners(usual.getTransactionExecutionListeners());
     }
 
-    /** Other managers, such as that of JPA, may write during their commit. */
+    /** Only plain JDBC managers can be replaced. Others, such as the JPA manager, may write during their commit. */
     static boolean canReplace(PlatformTransactionManager manager) {
         return (manager.getClass() == JdbcTransactionManager.class
                         || manager.getClass() == DataSourceTransactionManager.class)
@@ -47,7 +48,7 @@ final class DeleteWithCommit extends JdbcTransactionManager {
 
     @Override
     protected void doCommit(DefaultTransactionStatus status) {
-        // Without a deleted row the statement fails, and the server skips the commit
+        // If no row is deleted, the statement fails and the server skips the commit
         String sql = "with deleted as (" + delete.text() + " returning 1) select 1 / count(*) from deleted; commit";
         try {
             boolean unused = transaction.runInside(jdbc ->
@@ -59,7 +60,7 @@ final class DeleteWithCommit extends JdbcTransactionManager {
         } catch (DataAccessException failure) {
             throw SqlErrors.isDivisionByZero(failure) ? new NothingDeletedException(failure) : failure;
         }
-        // The driver sends nothing, but the pool learns that the transaction has ended
+        // The driver sends nothing, but this call lets the pool see that the transaction has ended
         super.doCommit(status);
     }
 }

@@ -16,14 +16,14 @@ import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowMapper;
 
-/** All that differs between databases. The defaults are standard SQL. */
+/** Encapsulates the differences between databases. The default methods use standard SQL. */
 sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, OtherDialect {
 
-    /** Whether a write must be on the disk when the database confirms it. */
+    /** Whether a write must be flushed to disk before the database acknowledges it. */
     enum Commit {
         DURABLE,
 
-        /** Losing it in a crash of the database only makes waiters wait longer. */
+        /** The write may be lost in a database crash, which only delays waiters. */
         MAY_BE_LOST
     }
 
@@ -35,7 +35,7 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Other
         return named(connection.getMetaData().getDatabaseProductName());
     }
 
-    /** By the address of a database, before there is a connection. */
+    /** Determines the dialect from a JDBC URL, before a connection is available. */
     static Dialect ofUrl(String url) {
         return named(Stream.of("PostgreSQL", "MariaDB", "MySQL", "H2")
                 .filter(product -> url.contains(":" + product.toLowerCase(Locale.ROOT) + ":"))
@@ -53,91 +53,104 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Other
     }
 
     /**
-     * SQL for the microseconds since 1970 when the statement began, whatever the time zone and the transaction.
+     * Returns SQL for the start time of the statement in microseconds since the epoch, independent of time zone and
+     * transaction.
      *
-     * @throws IllegalStateException if locks and states do not work on this database
+     * @throws IllegalStateException if locks and states are not supported on this database
      */
     String now();
 
-    /** The character set of a table's columns, as the database names it. */
+    /** Returns the character set of a table's columns, as reported by the database. */
     default @Nullable String characterSet(JdbcOperations jdbc, String table) {
         return "UTF8";
     }
 
     // ---- connections
 
-    /** Trying it out is no way to know: HikariCP closes a connection whose driver refuses the call. */
+    /**
+     * Whether the driver supports network timeouts. This cannot be probed, because HikariCP closes a connection whose
+     * driver rejects the call.
+     */
     default boolean hasNetworkTimeout() {
         return true;
     }
 
-    /** Properties of the driver that end a login to a silent server. */
+    /** Returns driver properties that time out a login to an unresponsive server. */
     default Map<String, String> loginTimeouts() {
         return Map.of();
     }
 
-    /** Makes a connection that only we use wait briefly for a locked row; null if {@link #update} and {@link #take} see to that. */
+    /**
+     * Returns a statement that sets a short row lock timeout on a dedicated connection, or null if {@link #update} and
+     * {@link #take} set it themselves.
+     */
     default @Nullable String shortLockTimeout() {
         return null;
     }
 
-    /** Ends the wait for a locked row outside of the caller's transaction, if the database has no limit of its own. */
+    /** Limits the wait for a locked row outside the caller's transaction, if the database has no limit of its own. */
     default void limitLockWait(JdbcTemplate jdbc) {}
 
     // ---- locks
 
-    /** Throws {@link IllegalStateException} if locks do not work on this database, or with its settings. */
+    /** Throws {@link IllegalStateException} if this database or its settings do not support locks. */
     default void requireLocks(JdbcOperations jdbc) {}
 
-    /** Returns the setting by which a crash of the database loses grants, with the remedy; null if there is none. */
+    /**
+     * Describes the setting that lets a database crash lose grants, and the remedy. Returns null if there is no such
+     * setting.
+     */
     default @Nullable String durabilityWarning(JdbcOperations jdbc) {
         return null;
     }
 
-    /** Applies {@link TakeRules} to the rows of all claims in one statement, in their order. Returns the rows afterwards, in any order. */
+    /**
+     * Applies {@link TakeRules} to the rows of all claims in one statement, in claim order. Returns the resulting rows
+     * in any order.
+     */
     List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims);
 
     /**
-     * Finds the first available permit for each search in one statement, and takes it if no ticket waits for it. Returns one result for each search
-     * that has found a permit; null if this database cannot do that.
+     * Finds the first available permit for each search in one statement, and takes it if no ticket is waiting for it.
+     * Returns one result for each search that found a permit, or null if this database does not support the statement.
      */
     default @Nullable List<FoundPermit> searchPermits(
             JdbcOperations jdbc, TakeRules rules, List<PermitClaim> searches) {
         return null;
     }
 
-    /** The condition that a column has one of several texts. */
+    /** Returns a condition that a column equals one of the given strings. */
     default Sql in(String column, List<String> texts) {
-        // Filled up to a power of two, so that there are few different statements to prepare
+        // Pad to a power of two to limit the number of distinct prepared statements
         int parameters = Integer.highestOneBit(texts.size() * 2 - 1);
         Object[] values = Arrays.copyOf(texts.toArray(), parameters);
         Arrays.fill(values, texts.size(), parameters, texts.get(0));
         return new Sql(column + " in (?" + ", ?".repeat(parameters - 1) + ")", values);
     }
 
-    /** The table of a statement that finds its rows by their ids. */
+    /** Returns the table reference for a statement that selects rows by id. */
     default String byId(String table) {
         return table;
     }
 
-    /** The beginning of a statement that deletes rows by their ids. */
+    /** Returns the start of a statement that deletes rows by id. */
     default String deleteById(String table) {
         return "delete from " + table;
     }
 
-    /** Changes rows that it finds by their ids, and returns their number. */
+    /** Updates rows by id and returns the row count. */
     default int update(JdbcOperations jdbc, Sql sql, Commit commit) {
         return jdbc.update(sql.text(), sql.values());
     }
 
-    /** Reads rows by their ids. */
+    /** Reads rows by id. */
     default <T> List<T> query(JdbcOperations jdbc, Sql sql, RowMapper<T> mapper) {
         return jdbc.query(sql.text(), mapper, sql.values());
     }
 
     // ---- durable topics
 
-    /** The time of a statement, which is the same for all its rows. */
+    /** Returns the time of a statement, which is the same for all its rows. */
     default Sql statementTime() {
         return new Sql(now());
     }
@@ -147,12 +160,12 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Other
         return false;
     }
 
-    /** Statements that go before short ones of ours, and last until their commit. */
+    /** Returns statements that run before our short statements and apply settings until the commit. */
     default List<String> settings(Commit commit) {
         return List.of();
     }
 
-    /** Begins a short transaction on a connection that commits each statement. */
+    /** Begins a short transaction on a connection in auto-commit mode. */
     default List<String> begin(Commit commit) {
         return List.of("begin");
     }
@@ -162,20 +175,24 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Other
         return List.of("begin");
     }
 
-    /** Makes the server end an idle transaction of a connection that only we use; null if {@link #begin} sees to that, or nothing can. */
+    /**
+     * Returns a statement that makes the server end idle transactions on a dedicated connection, or null if
+     * {@link #begin} handles this or the database does not support it.
+     */
     default @Nullable String idleTransactionTimeout() {
         return null;
     }
 
     /**
-     * One statement that gives messages the positions after the head of their topic, and raises the head. It returns their number, or no
-     * row for none. Null if this database needs several.
+     * Returns a single statement that assigns messages the positions after the head of their topic and advances the
+     * head. The statement returns the number of messages, or no row if there are none. Returns null if this database
+     * needs several statements.
      */
     default @Nullable Sql sequence(String log, String cursors, String headId, Sql firstIds) {
         return null;
     }
 
-    /** The place of a column's value among texts, from 1. */
+    /** Returns SQL for the 1-based position of a column's value in a list of strings. */
     default Sql placeIn(String column, List<String> texts) {
         return new Sql("case " + column + " ")
                 .addEach(
@@ -185,13 +202,13 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Other
                 .add(" end");
     }
 
-    /** The rows of an insert. Their values are of the types {@link String} and {@link Long}. */
+    /** Returns SQL for the rows of an insert. The values must be of type {@link String} or {@link Long}. */
     default Sql rows(List<List<Object>> rows) {
         return new Sql("values ")
                 .addEach(rows, ", ", row -> new Sql("(?" + ", ?".repeat(row.size() - 1) + ")", row.toArray()));
     }
 
-    /** The results of a query for each of several texts. */
+    /** Returns SQL that runs a query for each of the given strings and combines the results. */
     default Sql forEach(List<String> texts, UnaryOperator<Sql> query) {
         return new Sql("")
                 .addEach(
@@ -202,7 +219,7 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Other
                                 .add(")"));
     }
 
-    /** Joins one row of a large table to each row so far, through an index. */
+    /** Joins each preceding row with one row of a large table, using an index. */
     default Sql lookUp(String table, String alias, Sql condition) {
         return new Sql("left join " + table + " " + alias + " on ")
                 .add(condition)
@@ -211,22 +228,25 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Other
 
     // ---- the caller's transaction
 
-    /** Whether a transaction refuses all statements after one has failed. */
+    /** Whether a transaction rejects all further statements after one has failed. */
     default boolean failsAfterAnError() {
         return false;
     }
 
-    /** Changes rows by their keys, with a plan for the present size of the table. Returns their number. */
+    /** Updates rows by key, using a query plan for the current table size. Returns the row count. */
     default int updateInCallersTransaction(JdbcOperations jdbc, Sql sql) {
         return jdbc.update(sql.text(), sql.values());
     }
 
-    /** The end of an insert that writes no row if its key exists; empty if the database goes on after the error instead. */
+    /**
+     * Returns the suffix that makes an insert skip duplicate keys, or an empty string if a transaction can continue
+     * after the error.
+     */
     default String unlessPresent() {
         return "";
     }
 
-    /** Stores a number, unless the stored one does not allow it. Returns whether it was stored. */
+    /** Stores a number unless the stored value forbids it. Returns whether the number was stored. */
     default boolean raise(JdbcOperations jdbc, Mark mark) {
         if (mark.update(jdbc)) {
             return true;
@@ -234,12 +254,12 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Other
         try {
             return jdbc.update(mark.insert("", "?"), mark.values().toArray()) == 1;
         } catch (DuplicateKeyException alreadyThere) {
-            // With a larger number, or inserted meanwhile by another transaction
+            // The row has a larger number, or another transaction has just inserted it
             if (mark.update(jdbc)) {
                 return true;
             }
             if (mark.stored(jdbc, "").isEmpty()) {
-                // Committed after the snapshot that this transaction reads: whether the number is larger is unknown
+                // The row was committed after this transaction's snapshot, so its number cannot be compared
                 throw alreadyThere;
             }
             return false;

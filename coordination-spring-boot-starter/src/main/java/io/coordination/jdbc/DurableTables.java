@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 
 /**
- * The names, ids and connections of the tables of durable topics. Ids are digests that include application and cluster. So each index
- * begins with a column of its own, and no query plan can choose the wrong one.
+ * The names, ids and connections of the tables for durable topics. Ids are digests that include the application and the
+ * cluster. As a result, each index starts with a different column, and the query planner cannot choose the wrong index.
  */
 final class DurableTables {
 
-    /** Begins the id of a redelivery in the log. The id of the dead letter follows. */
+    /** The prefix of a redelivery's id in the log. It is followed by the id of the dead letter. */
     static final String REDELIVERY = "again:";
 
     static final String ENTRY_COLUMNS =
@@ -49,7 +49,7 @@ final class DurableTables {
     private final OwnConnections own;
     private final OwnConnections bulk;
 
-    /** @param connections for short statements */
+    /** @param connections the data source for short statements */
     DurableTables(OutboxTable outbox, String cluster, DataSource application, DataSource connections) {
         log = outbox.name() + "_log";
         cursor = outbox.name() + "_cursor";
@@ -68,7 +68,7 @@ final class DurableTables {
                 .substring(0, 32);
     }
 
-    /** Also the id of the topic's head. */
+    /** Returns the id of the topic, which is also the id of its head. */
     String topicId(String topic) {
         return id(topic);
     }
@@ -77,7 +77,7 @@ final class DurableTables {
         return id(topic, "", "");
     }
 
-    /** With an empty node, the id of the listener name. */
+    /** If the node id is empty, returns the id of the listener name itself. */
     String id(ListenerName listener, String node) {
         return id(listener.topic(), listener.name(), node);
     }
@@ -86,7 +86,10 @@ final class DurableTables {
         return of.kind() == Kind.HEAD ? topicId(of.topic()) : id(of.topic(), of.listener(), of.node());
     }
 
-    /** Returns why the tables cannot be used, and what to do; empty if they can. Throws if the database does not answer. */
+    /**
+     * Returns the reason why the tables are unusable and the remedy, or empty if they are usable. Throws if the
+     * database is unavailable.
+     */
     Optional<String> problem() {
         try {
             return own.run(jdbc -> {
@@ -105,7 +108,7 @@ final class DurableTables {
         }
     }
 
-    /** The statements may be repeated after a deadlock. */
+    /** Runs statements in a transaction, which may be retried after a deadlock. */
     <T> T transaction(Commit commit, Function<Statements, T> body) {
         return transaction(Purpose.OTHER, commit, body);
     }
@@ -114,12 +117,12 @@ final class DurableTables {
         return own.run(purpose, jdbc -> Statements.inTransaction(jdbc, dialect -> dialect.begin(commit), body));
     }
 
-    /** For statements that may change millions of rows. */
+    /** Runs a transaction that may change millions of rows. */
     <T> T bulkTransaction(Function<Statements, T> body) {
         return bulk.run(jdbc -> Statements.inTransaction(jdbc, Dialect::beginBulk, body));
     }
 
-    /** Runs statements that need no common transaction. */
+    /** Runs statements that do not need a shared transaction. */
     <T> T separately(Function<Statements, T> body) {
         return own.run(jdbc -> Statements.separately(jdbc, Commit.MAY_BE_LOST, body));
     }
@@ -130,13 +133,16 @@ final class DurableTables {
                 new Sql("select log_position from " + cursor + " where id = ? for update", id), DurableTables::number);
     }
 
-    /** Runs statements under the lock on the head or the start of a topic. It creates both if they are missing. */
+    /**
+     * Runs statements while holding the lock on the head or start row of a topic. Creates both rows if they are
+     * missing.
+     */
     <T> T underLock(
             String topic,
             String id,
             Function<Function<Statements, Optional<T>>, Optional<T>> transaction,
             Function<Statements, T> body) {
-        // The lock comes first: on MariaDB and MySQL, an earlier read would hide the writes of its last holder
+        // Lock first: on MariaDB and MySQL, an earlier read would hide the writes of the previous lock holder
         Function<Statements, Optional<T>> locked = statements -> {
             List<Long> row = lock(statements, id);
             statements.send();
@@ -151,7 +157,7 @@ final class DurableTables {
                 .orElseThrow();
     }
 
-    /** If two instances create a topic at once, one fails, and finds it at its next attempt. */
+    /** If two instances create a topic concurrently, one fails and finds the topic on its next attempt. */
     private void create(String topic) {
         boolean unused = transaction(Commit.DURABLE, statements -> {
             if (statements
@@ -184,7 +190,7 @@ final class DurableTables {
                 .add(to == null ? new Sql(")") : new Sql(", ?, ?)", to.listener(), to.node()));
     }
 
-    /** Deletes rows by their ids. */
+    /** Deletes rows by id. */
     static Sql delete(Dialect dialect, String table, List<String> ids) {
         return new Sql(dialect.deleteById(table) + " where ").add(dialect.in("id", ids));
     }

@@ -10,20 +10,21 @@ import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Marks connections whose transaction was committed or rolled back. Spring still offers them in {@code afterCommit} and {@code afterCompletion}, and what is written on them may be
- * lost.
+ * Marks connections whose transaction was committed or rolled back. Spring still exposes them in {@code afterCommit}
+ * and {@code afterCompletion}, but writes made through them may be lost.
  *
- * <p>In Spring Boot every transaction manager has this listener. Elsewhere add it to managers after whose commits shared states change:
+ * <p>With Spring Boot, this listener is added to every transaction manager. Otherwise, add it to each manager whose
+ * after-commit callbacks change shared states:
  *
  * <pre>{@code
  * transactionManager.addListener(new EndedTransactions());
  * }</pre>
  *
- * <p>Threads: any.
+ * <p>This class is thread-safe.
  */
 public final class EndedTransactions implements TransactionExecutionListener {
 
-    /** A listener for transaction managers. */
+    /** Creates a listener to add to transaction managers. */
     public EndedTransactions() {}
 
     /** Whether the transaction of this connection has ended. */
@@ -31,7 +32,7 @@ public final class EndedTransactions implements TransactionExecutionListener {
         return TransactionSynchronizationManager.hasResource(connection);
     }
 
-    /** No code of the application runs between this and the commit. */
+    /** No application code runs between this callback and the commit. */
     @Override
     public void beforeCommit(TransactionExecution transaction) {
         beforeRollback(transaction);

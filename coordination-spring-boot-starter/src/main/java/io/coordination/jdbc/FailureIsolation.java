@@ -15,8 +15,9 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 
 /**
- * Keeps one blocked row or bad request from failing the rest of its batch. After a failure it leaves out the rows that another transaction has locked, or else splits the batch. It
- * remembers the blocked rows, so that later batches do not wait for them again.
+ * Prevents one blocked row or invalid request from failing the rest of its batch. After a failure, it excludes the rows
+ * that another transaction has locked, or otherwise splits the batch. Blocked rows are remembered, so that later
+ * batches do not wait for them again.
  */
 final class FailureIsolation {
 
@@ -29,8 +30,8 @@ final class FailureIsolation {
     private record Request<R, A>(R request, Resource resource, CompletableFuture<A> answer) {}
 
     /**
-     * @param findBlocked returns those locks whose rows are locked, without waiting
-     * @param timeout how long the search for the cause of a failure may take
+     * @param findBlocked returns the resources whose rows are locked, without waiting
+     * @param timeout the maximum time to spend isolating the cause of a failure
      */
     FailureIsolation(Function<List<Resource>, Set<Resource>> findBlocked, Duration timeout) {
         this.findBlocked = findBlocked;
@@ -86,7 +87,7 @@ final class FailureIsolation {
         }
     }
 
-    /** Returns the failure; null if all requests are answered. */
+    /** Returns the failure, or null if all requests were completed. */
     private static <R, A> @Nullable DataAccessException attempt(
             List<Request<R, A>> part, Function<List<R>, List<A>> statements) {
         try {
@@ -102,7 +103,7 @@ final class FailureIsolation {
         }
     }
 
-    /** Fails the requests for those of the suspects that are blocked now, and returns the others. */
+    /** Fails the requests whose resource is a suspect that is currently blocked, and returns the remaining requests. */
     private <R, A> List<Request<R, A>> withoutBlocked(List<Request<R, A>> requests, List<Resource> suspects) {
         if (suspects.isEmpty()) {
             return requests;

@@ -17,20 +17,25 @@ import org.slf4j.Logger;
 import org.springframework.dao.DataAccessException;
 
 /**
- * Carries packets as notifications of PostgreSQL, and also in the table if notifications do not reach the sender or the receiver. Internal.
+ * Sends packets as PostgreSQL notifications, and also through the table if notifications do not reach the sender or the
+ * receiver. For internal use only.
  *
- * <p>A process receives from only one of the two at a time, so its packets keep their order. A pooler lets it send notifications even if it
- * gets none. It then announces with each batch that it reads the table, so that the others answer there.
+ * <p>An instance receives from only one of the two sources at a time, so its packets stay in order. Behind a connection
+ * pooler, an instance can send notifications even if it cannot receive them. It then announces with each batch that it
+ * reads the table, so that other instances reply there.
  */
 public final class FallbackMailbox implements Mailbox {
     private static final Logger log = SanitizingLogger.named("io.coordination.discovery");
 
-    /** With the address of the sender. It is no packet, so release 0.2 drops it. */
+    /**
+     * The prefix of an announcement, followed by the sender's address. An announcement is not a valid packet, so
+     * release 0.2 drops it.
+     */
     private static final String READS_TABLE = "reads-table ";
 
     private static final Pattern ANNOUNCEMENT = Pattern.compile(READS_TABLE + "[0-9a-f]{32}");
 
-    /** As long as a silent link lasts. */
+    /** Matches the timeout of an unresponsive link. */
     private static final long ANNOUNCEMENT_LIFETIME = TimeUnit.SECONDS.toNanos(10);
 
     private static final int MAXIMUM_READERS = 512;
@@ -39,18 +44,18 @@ public final class FallbackMailbox implements Mailbox {
     private final NotificationStatus status;
     private final TableMailbox table;
 
-    /** When each process last announced that it reads the table. */
+    /** The time at which each instance last announced that it reads the table. */
     private final Map<String, Long> readers = new ConcurrentHashMap<>();
 
     private final ReentrantLock creating = new ReentrantLock();
 
-    // Under the lock; null after it has run
+    // Guarded by createLock; null after it has run
     private @Nullable Runnable createTable;
 
-    // In send
+    // Accessed only from send()
     private boolean canNotify = true;
 
-    // In poll
+    // Accessed only from poll()
     private boolean mayHaveOldRows;
 
     FallbackMailbox(
@@ -62,11 +67,11 @@ public final class FallbackMailbox implements Mailbox {
                 notifications.database,
                 table,
                 notifications.address(),
-                "Notifications of PostgreSQL do not reach every copy, as behind PgBouncer in transaction mode. ");
+                "PostgreSQL notifications do not reach every instance, for example behind PgBouncer in" + " transaction mode. ");
     }
 
     /**
-     * {@return a mailbox for a process that cannot listen, as it lacks the API of PostgreSQL's driver}
+     * {@return a mailbox for an instance that cannot listen because the PostgreSQL driver API is missing}
      *
      * @param createTable runs before the table is first needed
      */
@@ -107,7 +112,7 @@ public final class FallbackMailbox implements Mailbox {
 
     @Override
     public void send(List<Packet> packets) {
-        // An answer that comes before this process listens would be lost
+        // A reply that arrives before this instance is listening would be lost
         status.awaitFirstTest();
         long now = System.nanoTime();
         readers.values().removeIf(announced -> now - announced > ANNOUNCEMENT_LIFETIME);
@@ -123,17 +128,17 @@ public final class FallbackMailbox implements Mailbox {
         }
     }
 
-    /** A failure concerns only these receivers, whose pipes notice the loss. */
+    /** A failure affects only these receivers, whose pipes detect the loss. */
     private void storeForReaders(List<Packet> packets) {
         if (packets.isEmpty()) {
             return;
         }
         try {
             table.send(packets);
-            // The readers also store their packets for this process, which has got them as notifications
+            // The readers also store their packets for this instance, which has already received them as notifications
             table.clear();
         } catch (DataAccessException | IllegalStateException failure) {
-            log.debug("Packets for copies that read the mailbox table are lost", failure);
+            log.debug("Failed to store packets for instances that read the mailbox table", failure);
         }
     }
 
@@ -146,13 +151,13 @@ public final class FallbackMailbox implements Mailbox {
         try {
             notifications.send(Stream.concat(announcements, packets.stream()).toList());
         } catch (DataAccessException failure) {
-            // A database that did not answer at the start may turn out not to be PostgreSQL
+            // A database that was unavailable at startup may turn out not to be PostgreSQL
             canNotify = !SqlErrors.isTableUnusable(failure);
-            log.debug("Packets reach only copies that read the mailbox table", failure);
+            log.debug("Failed to send notifications; packets reach only instances that read the mailbox table", failure);
         }
     }
 
-    /** Always true, as notifications may stop. While they arrive, it runs no statement. */
+    /** Always returns true, because notifications may stop. Runs no statement while notifications are arriving. */
     @Override
     public boolean poll() {
         status.awaitFirstTest();

@@ -9,18 +9,18 @@ import io.coordination.lock.SharedWakeUps;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Carries wake-ups over links, between copies that get no notifications of PostgreSQL. */
+/** Sends wake-ups over links between instances that do not receive PostgreSQL notifications. */
 record FallbackWakeUps(Channel links, NotificationStatus status) {
 
     void deliverTo(SharedWakeUps wakeUps) {
         links.receive(SharedWakeUps.DESTINATION, (from, body) -> {
             try {
-                // Otherwise the same wake-up comes as a notification
+                // If notifications work, the same wake-up also arrives as a notification
                 if (!status.arrive()) {
                     wakeUps.received(new String(body.bytes(), StandardCharsets.UTF_8));
                 }
             } catch (IllegalArgumentException malformed) {
-                throw new MalformedMessageException("A wake-up of " + from + " is malformed.");
+                throw new MalformedMessageException("A wake-up from " + from + " is malformed.");
             }
         });
     }
@@ -30,7 +30,7 @@ record FallbackWakeUps(Channel links, NotificationStatus status) {
             return;
         }
         for (Member member : links.members()) {
-            // On PostgreSQL, release 0.2 has no receiver, and would warn
+            // On PostgreSQL, release 0.2 has no receiver and would log a warning
             if (links.hasReceiver(member.node(), SharedWakeUps.DESTINATION)) {
                 for (String text : texts) {
                     Body body = Body.of(text.getBytes(StandardCharsets.UTF_8));

@@ -12,14 +12,17 @@ import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.util.StringUtils;
 
 /**
- * The tables of one feature. It explains why a statement cannot use them, and what to do.
+ * The tables of one feature. Explains why a statement cannot use them and how to fix the problem.
  *
- * @param name as the application has configured it
- * @param suffixes what each table adds to that name
+ * @param name the table name as configured by the application
+ * @param suffixes the suffix that each table appends to that name
  */
 record FeatureTables(String name, String nameInScript, List<String> suffixes) {
 
-    /** Spring's exception for such a statement. Its message, and that of its {@link SQLException}, is the explanation. */
+    /**
+     * Thrown when a statement cannot use the tables. Both its message and the message of its {@link SQLException}
+     * contain the explanation.
+     */
     private static final class BadTableException extends BadSqlGrammarException {
 
         private static final long serialVersionUID = 1L;
@@ -31,7 +34,10 @@ record FeatureTables(String name, String nameInScript, List<String> suffixes) {
             this.reason = reason;
         }
 
-        /** The original is not the cause, because many logs show only the innermost message. */
+        /**
+         * Adds the original as a suppressed exception rather than as the cause, because many logs show only the
+         * innermost message.
+         */
         private static SQLException explained(String reason, SQLException original) {
             SQLException explained = new SQLSyntaxErrorException(
                     StringUtils.capitalize(reason), original.getSQLState(), original.getErrorCode());
@@ -64,7 +70,10 @@ record FeatureTables(String name, String nameInScript, List<String> suffixes) {
         return new FeatureTables(table.name(), JournalTable.DEFAULT_NAME, List.of("", "_end", "_lock", "_owner"));
     }
 
-    /** Runs statements that use this connection. If the tables are the cause of a failure, it throws a {@link BadSqlGrammarException} that explains it. */
+    /**
+     * Runs statements that use the given connection. If the tables cause a failure, throws a
+     * {@link BadSqlGrammarException} with an explanation.
+     */
     <T> T explaining(Connection connection, Supplier<T> statements) {
         try {
             return statements.get();
@@ -79,15 +88,16 @@ record FeatureTables(String name, String nameInScript, List<String> suffixes) {
     }
 
     /**
-     * {@return an {@link IllegalStateException} if the tables are the cause, or else the failure}
+     * {@return an {@link IllegalStateException} if the tables caused the failure, otherwise the failure itself}
      *
-     * @param prefix begins the message of the former
+     * @param prefix the start of the new exception's message
      */
     RuntimeException refusal(DataAccessException failure, String prefix) {
         if (!SqlErrors.isTableUnusable(failure)) {
             return failure;
         }
-        // Without an explanation, the server has refused the connection: for example, it has no such database
+        // If there is no explanation, the server refused the connection, for example because the database does not
+        // exist
         String reason = failure instanceof BadTableException explained
                 ? explained.reason
                 : "the table " + name + " cannot be reached (" + firstLine(failure.getMostSpecificCause())
@@ -99,7 +109,7 @@ record FeatureTables(String name, String nameInScript, List<String> suffixes) {
         String answer = firstLine(failure);
         String table = "the table " + tablesIn(answer);
         if (SqlErrors.lacksRights(failure)) {
-            return "the user of the DataSource may not use " + table + ". Grant it select, insert, update and delete.";
+            return "the user of the DataSource is not permitted to use " + table + ". Grant it select, insert, update and delete.";
         }
         if (SqlErrors.isMissingColumn(failure)) {
             return table + " lacks a column (" + answer + "). " + script.howToRepair();
@@ -115,7 +125,7 @@ record FeatureTables(String name, String nameInScript, List<String> suffixes) {
                         : "");
     }
 
-    /** Returns the tables that an answer of the database names, or all if it names none. */
+    /** Returns the tables named in a database error message, or all tables if it names none. */
     private String tablesIn(String answer) {
         List<String> all = suffixes.stream().map(suffix -> name + suffix).toList();
         List<String> named = all.stream()
@@ -126,7 +136,7 @@ record FeatureTables(String name, String nameInScript, List<String> suffixes) {
         return String.join(" or ", named.isEmpty() ? all : named);
     }
 
-    /** The further lines have the statement, or a position in it. */
+    /** Drops the remaining lines, which contain the statement or a position in it. */
     private static String firstLine(Throwable failure) {
         String line = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
         return LogText.of(line.replace("; SQL statement:", ""));

@@ -1,10 +1,10 @@
 package io.coordination.jdbc;
 
 /**
- * The table of the fencing guard, with the largest token seen of each resource.
+ * The table of the fencing guard, which stores the highest token seen for each resource.
  *
- * @param name an identifier that needs no quotes, with its schema before a dot if it has one
- * @param application owner of the tokens in a table that several applications use; empty to share them
+ * @param name an unquoted identifier, optionally qualified with a schema
+ * @param application the owner of the tokens if several applications use the table, or empty to share the tokens
  */
 public record FenceTable(String name, String application) {
 
@@ -18,7 +18,7 @@ public record FenceTable(String name, String application) {
         TableFormat.requireName(name, "a fence");
     }
 
-    /** A table whose tokens all applications share. */
+    /** Creates a table definition whose tokens are shared by all applications. */
     public FenceTable(String name) {
         this(name, "");
     }

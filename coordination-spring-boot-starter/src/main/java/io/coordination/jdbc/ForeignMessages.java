@@ -12,8 +12,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies messages into the log that their publishers have not written there. A mark for each topic and sender has the highest number
- * that was copied, so that each message is copied once. It changes only under the lock on the head of the topic.
+ * Copies messages into the log when their publishers did not write them there. A high-water mark per topic and sender
+ * records the highest number copied, so that each message is copied once. The mark changes only under the lock on the
+ * head of the topic.
  */
 final class ForeignMessages {
 
@@ -22,7 +23,7 @@ final class ForeignMessages {
     private final DurableTables tables;
     private final JdbcOutbox outbox;
 
-    /** The marks and the writers are in the table of cursors, apart from those. */
+    /** Marks and writers are stored in the cursor table, under a separate scope. */
     private final String scope;
 
     ForeignMessages(DurableTables tables, JdbcOutbox outbox) {
@@ -54,7 +55,7 @@ final class ForeignMessages {
         }
         return tables.underLock(
                 topic, tables.topicId(topic), body -> tables.transaction(Commit.DURABLE, body), statements -> {
-                    // An instance of release 0.2 may have taken over a message that is in the log
+                    // An instance of release 0.2 may have taken over a message that is already in the log
                     List<String> keys = statements.query(
                             new Sql(
                                     "select id from " + outbox.table.name()
@@ -72,7 +73,7 @@ final class ForeignMessages {
                 });
     }
 
-    /** The highest number of a sender's messages in the outbox; the sender is null for those without a number. */
+    /** The highest number among a sender's messages in the outbox. The sender is null for unnumbered messages. */
     private record Left(String topic, @Nullable String sender, long highest) {}
 
     void adopt(ProcessId owner, Set<String> onlyLogged) {
@@ -86,7 +87,8 @@ final class ForeignMessages {
                 adopt(statements, owner, left, onlyLogged);
                 return true;
             };
-            // Messages without a number have no mark, and may be millions: the topic does not wait for them
+            // Unnumbered messages have no mark and there may be millions, so the topic is not locked while they are
+            // copied
             boolean unused = left.sender() == null
                     ? tables.bulkTransaction(adoption)
                     : tables.underLock(left.topic(), tables.topicId(left.topic()), tables::bulkTransaction, adoption);
@@ -111,7 +113,7 @@ final class ForeignMessages {
                         + table + " where ")
                 .add(rows)
                 .add(" and coalesce(message_number, 0) > ?", mark));
-        // The owner may still run, and have committed further messages meanwhile
+        // The owner may still be running and may have committed more messages in the meantime
         statements.execute((!onlyLogged.contains(left.topic())
                         ? new Sql("update " + table + " set id = ").add(outbox.keys.asLogged())
                         : new Sql("delete from " + table))
@@ -131,7 +133,7 @@ final class ForeignMessages {
                 .add(outbox.keys.isUnlogged());
     }
 
-    /** Returns the number in a row; -1 if there is none. */
+    /** Returns the number stored for the topic and process, or -1 if there is no row. */
     private long find(Statements statements, String topic, String process) {
         Sql sql = new Sql("select log_position from " + tables.cursor + " where id = ?", tables.id(topic, process));
         return statements.queryNow(sql, DurableTables::number).stream()

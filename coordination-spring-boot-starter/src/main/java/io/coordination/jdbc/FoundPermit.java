@@ -1,10 +1,11 @@
 package io.coordination.jdbc;
 
 /**
- * The permit that a search has found.
+ * The permit found by a search.
  *
- * @param search its index among the searches
- * @param tokenBase of its grant; 0 if it was not taken
- * @param needsTakeRules whether it is still to be taken; if not, and it was not taken, another ticket was quicker
+ * @param search the index of the search
+ * @param tokenBase the token base of the grant, or 0 if the permit was not taken
+ * @param needsTakeRules whether the permit still has to be taken; if false and the permit was not taken, another ticket
+ *     took it first
  */
 record FoundPermit(int search, int number, long tokenBase, boolean needsTakeRules) {}

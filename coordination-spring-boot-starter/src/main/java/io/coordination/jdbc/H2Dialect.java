@@ -5,7 +5,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.springframework.jdbc.core.JdbcOperations;
 
-/** H2, in any mode but that of Oracle. */
+/** The dialect for H2, in any compatibility mode except Oracle. */
 record H2Dialect() implements Dialect {
 
     private static final String CHANGES = TakeRules.changes("held.", "asked.$1");
@@ -13,13 +13,16 @@ record H2Dialect() implements Dialect {
     private static final String CLAIM =
             "cast(? as varchar), cast(? as varchar), cast(? as varchar), cast(? as varchar), cast(? as bigint), cast(? as varchar)";
 
-    /** H2 extracts an epoch by a slow division of decimals. */
+    /** Uses {@code datediff}, because H2 extracts the epoch with a slow decimal division. */
     @Override
     public String now() {
         return "datediff(microsecond, timestamp '1970-01-01 00:00:00', current_timestamp at time zone 'UTC')";
     }
 
-    /** The time of H2 stands still during a transaction. H2 usually runs in this JVM, or on its machine. */
+    /**
+     * Uses the JVM's clock, because H2's time does not advance during a transaction. H2 usually runs in this JVM or on
+     * the same machine.
+     */
     @Override
     public Sql statementTime() {
         return new Sql("cast(? as bigint)", ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()));
@@ -34,8 +37,7 @@ record H2Dialect() implements Dialect {
     public void requireLocks(JdbcOperations jdbc) {
         if (!jdbc.queryForList("select 1 where '' is null").isEmpty()) {
             throw new IllegalStateException(
-                    "Locks do not work on H2 with MODE=Oracle, in which an empty text is null. Let them stay in this JVM, which is enough for"
-                            + " tests: coordination.store=local.");
+                    "Locks do not work on H2 with MODE=Oracle, which treats an empty string as null." + " Use locks local to this JVM, which is enough for tests: coordination.store=local.");
         }
     }
 

@@ -7,12 +7,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The new state of a lock with waiters after its holder's ticket, or the next ticket, is released. The rules are those of {@code release.lua}.
+ * The new state of a lock with waiters after the holder's ticket or the next ticket is released. Follows the same rules
+ * as {@code release.lua}.
  *
- * @param before the row as it was read; it is changed only if it still is so
+ * @param before the row as it was read; it is updated only if it is still unchanged
  * @param isByHolder whether the released ticket holds the lease
- * @param isFree whether the lock is free afterwards, so that the reservation for the next ticket begins
- * @param wakes the process to wake, or {@link SharedWakeUps#EVERYBODY}; null for none
+ * @param isFree whether the lock is free afterwards, which starts the reservation for the next ticket
+ * @param wakes the process to wake, {@link SharedWakeUps#EVERYBODY} for all, or null for none
  */
 record HandOver(
         LeaseRow before,
@@ -22,7 +23,7 @@ record HandOver(
         int othersWait,
         @Nullable String wakes) {
 
-    /** @param queue the tickets that wait, in any order */
+    /** @param queue the waiting tickets, in any order */
     static HandOver of(LeaseRow row, String released, List<String> queue) {
         boolean isByHolder = row.owner().equals(released);
         String next = row.next().equals(released) ? "" : row.next();
@@ -30,7 +31,7 @@ record HandOver(
             return new HandOver(row, false, false, next, row.othersWait(), null);
         }
         if (row.othersWait() == 0) {
-            // At most one instance waits, so no other is woken
+            // At most one instance is waiting, so a broadcast wakes no other instance
             return new HandOver(row, isByHolder, true, next, 0, next.isEmpty() ? null : SharedWakeUps.EVERYBODY);
         }
         List<String> others =
@@ -53,7 +54,10 @@ record HandOver(
                 losesItsPlace ? SharedWakeUps.EVERYBODY : LeaseRow.process(first));
     }
 
-    /** Whether a waiter cannot decrypt the wake-up. Releases 0.1 and 0.2 wait as the next ticket, or unlisted. */
+    /**
+     * Whether a waiter may be unable to decrypt the wake-up. Instances of releases 0.1 and 0.2 wait either as the next
+     * ticket or without being listed in the queue.
+     */
     boolean wakesEarlierRelease() {
         return before.othersWait() == LeaseRow.UNLISTED
                 || (!before.next().isEmpty() && !LeaseRow.decrypts(before.next()));

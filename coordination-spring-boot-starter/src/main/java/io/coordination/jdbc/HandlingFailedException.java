@@ -2,7 +2,7 @@ package io.coordination.jdbc;
 
 import io.coordination.causal.Inbox;
 
-/** Carries a checked exception of a handler out of its transaction, and ends that. */
+/** Wraps a handler's checked exception, so that it propagates out of the transaction and ends it. */
 final class HandlingFailedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
