@@ -14,7 +14,7 @@ import org.springframework.data.redis.connection.MessageListener;
 import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.SubscriptionListener;
 
-/** A subscription through Spring Data Redis. Jedis blocks a thread for as long as it lasts. */
+/** A subscription through Spring Data Redis. With Jedis, it blocks a thread for its entire lifetime. */
 final class TemplateSubscription implements RedisDriver.Listening, MessageListener, SubscriptionListener {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
@@ -32,7 +32,7 @@ final class TemplateSubscription implements RedisDriver.Listening, MessageListen
         this.receiver = receiver;
     }
 
-    /** Returns when Redis has confirmed it. */
+    /** Subscribes and waits until Redis has confirmed the subscription. */
     static TemplateSubscription begin(RedisConnection connection, String channel, Consumer<String> receiver) {
         TemplateSubscription subscription = new TemplateSubscription(connection, channel, receiver);
         subscription.thread.setDaemon(true);
@@ -44,7 +44,7 @@ final class TemplateSubscription implements RedisDriver.Listening, MessageListen
     private void subscribe() {
         try (connection) {
             connection.subscribe(this, channel);
-            // Jedis returns when the subscription has ended, and Lettuce at once
+            // Jedis returns when the subscription ends, whereas Lettuce returns immediately
             if (connection.isSubscribed()) {
                 closed.join();
             }
@@ -55,12 +55,12 @@ final class TemplateSubscription implements RedisDriver.Listening, MessageListen
         }
     }
 
-    /** Spring Data Redis has no ping for a subscription, but Redis confirms a repeated one. */
+    /** Spring Data Redis cannot ping a subscription, so this subscribes again and waits for the confirmation. */
     @Override
     public void ping() {
         var subscription = connection.getSubscription();
         if (subscription == null || closed.isDone()) {
-            throw new DataAccessResourceFailureException("The connection to Redis was cut.");
+            throw new DataAccessResourceFailureException("The connection to Redis was lost.");
         }
         confirmed = new CompletableFuture<>();
         subscription.subscribe(channel);
@@ -70,14 +70,17 @@ final class TemplateSubscription implements RedisDriver.Listening, MessageListen
     private void awaitConfirmation() {
         if (!RedisDriver.await(
                 confirmed.completeOnTimeout(false, RedisDriver.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))) {
-            // A silent server would not confirm the end either
+            // An unresponsive server would not confirm the unsubscribe either
             close();
             JedisAccess.disconnect(connection);
-            throw new QueryTimeoutException("Redis has not answered within " + RedisDriver.TIMEOUT.toSeconds() + " s.");
+            throw new QueryTimeoutException("Redis did not respond within " + RedisDriver.TIMEOUT.toSeconds() + " s.");
         }
     }
 
-    /** The subscription may begin after {@link #close}. Jedis calls this on the subscribing thread. Lettuce calls it on its own, which must not wait for itself. */
+    /**
+     * The subscription may be confirmed after {@link #close}. Jedis calls this on the subscribing thread. Lettuce calls
+     * it on its own thread, where unsubscribing would deadlock.
+     */
     @Override
     public void onChannelSubscribed(byte[] subscribed, long count) {
         confirmed.complete(true);

@@ -20,8 +20,8 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the locks of ShedLock as leases of the same name. {@code lockAtLeastFor} is their minimum hold, {@code lockAtMostFor} their
- * maximum hold. Safe for any thread.
+ * A ShedLock {@code LockProvider} that maps each lock to a lease of the same name. {@code lockAtLeastFor} becomes the
+ * minimum hold and {@code lockAtMostFor} the maximum hold. Thread-safe.
  */
 public class CoordinationLockProvider implements ExtensibleLockProvider {
     private final Supplier<DistributedLockManager> locks;
@@ -30,10 +30,13 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
 
     private volatile @Nullable ScheduledCalls scheduled;
 
-    /** Set while a former provider is called. It may be a decorator of another bean, which must not take the same lease again. */
+    /**
+     * Set while the previous provider is being called. That provider may decorate another wrapped bean, which must not
+     * acquire the same lease again.
+     */
     private static final ThreadLocal<Boolean> IN_FORMER = new ThreadLocal<>();
 
-    /** A provider on the locks of this manager. */
+    /** Creates a provider backed by the given lock manager. */
     public CoordinationLockProvider(DistributedLockManager locks) {
         this(() -> locks, null);
     }
@@ -43,14 +46,20 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
         this.former = former;
     }
 
-    /** Returns a provider that takes the locks of the bean too, or the bean if it is no other provider. */
+    /**
+     * Wraps a third-party provider so that both its lock and a lease are acquired. Any other bean is returned
+     * unchanged.
+     */
     static Object beside(Object bean, Supplier<DistributedLockManager> locks) {
         return bean instanceof LockProvider former && !(bean instanceof CoordinationLockProvider)
                 ? new CoordinationLockProvider(locks, former)
                 : bean;
     }
 
-    /** {@return the lease of the latest lock of this name that is not unlocked} A job asks for it at its start, for its fencing token. */
+    /**
+     * {@return the lease of the most recent lock with this name that has not been unlocked} A job calls this when it
+     * starts, to obtain its fencing token.
+     */
     public Optional<Lease> lease(String name) {
         return Optional.ofNullable(leases.get(name));
     }
@@ -65,7 +74,7 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
         return call == null ? take(configuration) : ShedLockTick.lock(call, configuration, () -> take(configuration));
     }
 
-    /** Lets the calls of the scheduler claim their ticks before they take a lock. */
+    /** Makes scheduled calls claim their tick before they acquire a lock. */
     void claimTicksOf(ScheduledCalls calls) {
         scheduled = calls;
     }
@@ -106,7 +115,7 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
     }
 
     private Optional<SimpleLock> hold(Lease lease, LockConfiguration times, @Nullable SimpleLock ofFormer) {
-        // The former provider may keep its lock alive beyond lockAtMostFor
+        // The previous provider may keep its lock alive beyond lockAtMostFor
         Duration atMost = ofFormer == null ? times.getLockAtMostFor() : LockOptions.LONGEST;
         try {
             lease.holdFor(within(times.getLockAtLeastFor(), Duration.ZERO), within(atMost, Duration.ofNanos(1)));
@@ -153,7 +162,7 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
                     : ofFormer.extend(times.getLockAtMostFor(), times.getLockAtLeastFor())
                             .flatMap(its -> hold(lease, times, its));
             if (extended.isEmpty()) {
-                // ShedLock allows no unlock after this
+                // ShedLock does not allow unlocking after a failed extension
                 leases.remove(times.getName(), lease);
                 lease.closeAndWait();
             }

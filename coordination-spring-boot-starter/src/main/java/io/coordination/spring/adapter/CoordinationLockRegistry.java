@@ -11,16 +11,17 @@ import org.springframework.integration.support.locks.RenewableLockRegistry;
 import org.springframework.scheduling.TaskScheduler;
 
 /**
- * Keeps the locks of Spring Integration as leases. As in its own distributed registries, a lock belongs to a thread, is reentrant, and has
- * no conditions. The time to live is the maximum hold; it begins anew with each entry and renewal. Safe for any thread.
+ * A Spring Integration lock registry backed by leases. As in Spring Integration's own distributed registries, locks are
+ * owned by a thread, are reentrant, and do not support conditions. The time to live becomes the maximum hold, and
+ * restarts on each reentry and renewal. Thread-safe.
  *
- * <p>Needs Spring Integration 7. With version 6, use {@link LeaseLockRegistry}.
+ * <p>Requires Spring Integration 7. With version 6, use {@link LeaseLockRegistry}.
  */
 public class CoordinationLockRegistry
         implements ExpirableLockRegistry<DistributedLock>, RenewableLockRegistry<DistributedLock> {
     private final LeaseLockRegistry registry;
 
-    /** @param name of the locks in settings and meters; registries with the same one share their locks */
+    /** @param name the lock name used in settings and meters; registries with the same name share their locks */
     public CoordinationLockRegistry(DistributedLockManager locks, String name) {
         this(new LeaseLockRegistry(locks, name));
     }
@@ -32,14 +33,14 @@ public class CoordinationLockRegistry
     /**
      * Returns the same object for the same key.
      *
-     * @param key a text, a UUID, a number or an enum constant
+     * @param key a string, a UUID, a number or an enum constant
      */
     @Override
     public DistributedLock obtain(Object key) {
         return (DistributedLock) registry.intern(new WithTimeToLive(registry.newLock(key)));
     }
 
-    /** {@return the lease with which the calling thread holds a key} It has the fencing token. */
+    /** {@return the lease that the calling thread holds for the given key} The lease provides the fencing token. */
     public Optional<Lease> lease(Object key) {
         return registry.lease(key);
     }
@@ -54,13 +55,13 @@ public class CoordinationLockRegistry
         registry.renewLock(key, ttl);
     }
 
-    /** Locks have no time to live from now on. The scheduler is not needed: leases renew themselves. */
+    /** Disables the time to live from now on. The scheduler is not used, because leases are renewed automatically. */
     @Override
     public void setRenewalTaskScheduler(TaskScheduler scheduler) {
         registry.setRenewalTaskScheduler(scheduler);
     }
 
-    /** Has nothing to do: only locks that are held or referred to take memory. */
+    /** Does nothing, because only locks that are held or still referenced use memory. */
     @Override
     public void expireUnusedOlderThan(long age) {
         registry.expireUnusedOlderThan(age);

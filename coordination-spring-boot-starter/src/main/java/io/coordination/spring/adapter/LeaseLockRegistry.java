@@ -25,16 +25,17 @@ import org.springframework.integration.support.locks.RenewableLockRegistry;
 import org.springframework.scheduling.TaskScheduler;
 
 /**
- * A {@link CoordinationLockRegistry} for Spring Integration 6, which Spring Boot 3.5 has. It behaves the same, but its locks are plain
- * {@link Lock}s. It also works with version 7, and shares its locks with a {@code CoordinationLockRegistry} of the same name.
+ * The equivalent of {@link CoordinationLockRegistry} for Spring Integration 6, as used by Spring Boot 3.5. It behaves
+ * the same, but returns plain {@link Lock}s. It also works with version 7, and shares its locks with a
+ * {@code CoordinationLockRegistry} of the same name.
  */
 @SuppressWarnings({"rawtypes", "unchecked"}) // These interfaces have no type parameter in version 6
 public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRegistry {
     private record Owner(Resource resource, Thread thread) {}
 
     /**
-     * @param isRefused whether the thread was told of a loss when it entered again. It may still unlock, but need not: {@code
-     *     LockRegistryLeaderInitiator} does not.
+     * @param isReentryRejected whether a reentry failed because the lease was lost. The thread may still unlock, but is
+     *     not required to, and {@code LockRegistryLeaderInitiator} does not.
      */
     private record Held(Lease lease, int entries, boolean isRefused) {}
 
@@ -42,12 +43,12 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
     private final String name;
     private final Map<Owner, Held> held = new ConcurrentHashMap<>();
 
-    /** The locks that callers still refer to. Guarded by itself. */
+    /** The locks that callers still reference. Guarded by its own monitor. */
     private final Map<Lock, WeakReference<Lock>> obtained = new WeakHashMap<>();
 
     private volatile boolean renewsItself;
 
-    /** @param name of the locks in settings and meters; registries with the same one share their locks */
+    /** @param name the lock name used in settings and meters; registries with the same name share their locks */
     public LeaseLockRegistry(DistributedLockManager locks, String name) {
         this(name, () -> locks);
     }
@@ -60,14 +61,14 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
     /**
      * Returns the same object for the same key.
      *
-     * @param key a text, a UUID, a number or an enum constant
+     * @param key a string, a UUID, a number or an enum constant
      */
     @Override
     public Lock obtain(Object key) {
         return intern(newLock(key));
     }
 
-    /** Returns an equal lock that a caller still refers to, or else this one. */
+    /** Returns an equal lock that a caller still references, or the given lock if there is none. */
     Lock intern(Lock lock) {
         synchronized (obtained) {
             WeakReference<Lock> known = obtained.get(lock);
@@ -80,12 +81,12 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
         }
     }
 
-    /** Locks of the same key are equal. */
+    /** Creates a lock. Locks with the same key are equal. */
     TimedLock newLock(Object key) {
         return new LeasedLock(this, resource(key));
     }
 
-    /** {@return the lease with which the calling thread holds a key} It has the fencing token. */
+    /** {@return the lease that the calling thread holds for the given key} The lease provides the fencing token. */
     public Optional<Lease> lease(Object key) {
         return Optional.ofNullable(held.get(new Owner(resource(key), Thread.currentThread())))
                 .filter(found -> !found.isRefused)
@@ -102,21 +103,19 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
         renew(resource(key), ttl);
     }
 
-    /** Locks have no time to live from now on. The scheduler is not needed: leases renew themselves. */
+    /** Disables the time to live from now on. The scheduler is not used, because leases are renewed automatically. */
     @Override
     public void setRenewalTaskScheduler(TaskScheduler scheduler) {
         renewsItself = true;
     }
 
-    /** Has nothing to do: only locks that are held or referred to take memory. */
+    /** Does nothing, because only locks that are held or still referenced use memory. */
     @Override
     public void expireUnusedOlderThan(long age) {}
 
     private Resource resource(Object key) {
         if (!(key instanceof CharSequence || key instanceof UUID || key instanceof Number || key instanceof Enum)) {
-            throw new IllegalArgumentException("The key of a lock in \"" + name + "\" is a "
-                    + key.getClass().getName()
-                    + ", whose text may differ between instances. Use a text, a UUID or a number.");
+            throw new IllegalArgumentException("The key of a lock in \"" + name + "\" is a " + key.getClass().getName() + ", whose string form may differ between instances. Use a string, a UUID or a number.");
         }
         String ofNumber = key instanceof Number number ? NumberText.of(number) : null;
         String text = key instanceof Enum<?> constant
@@ -142,7 +141,10 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
         return time.isNegative() ? Duration.ZERO : time.compareTo(LockOptions.LONGEST) > 0 ? LockOptions.LONGEST : time;
     }
 
-    /** After the time to live, a thread that enters again takes the lock anew. After any other loss it is refused. */
+    /**
+     * If the time to live has expired, a reentering thread reacquires the lock. After any other loss, the reentry is
+     * rejected.
+     */
     private boolean enter(Resource resource, Duration wait, @Nullable Duration ttl) throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
@@ -173,7 +175,7 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
                 .withWaitAtMost(bounded(wait))
                 .withMaximumHold(maximumHold(owner.resource, ttl))
                 .withRenew(true);
-        // A call without a timeout cannot return false, so a deadlock must end it with its exception
+        // A call without a timeout cannot return false, so a deadlock must be reported as an exception
         Optional<Lease> lease = wait.equals(LockOptions.LONGEST)
                 ? Optional.of(locks.get().acquire(owner.resource, options))
                 : locks.get().tryAcquire(owner.resource, options);
@@ -211,7 +213,7 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
         Held found = held.get(owner);
         if (found == null) {
             throw new IllegalMonitorStateException(
-                    "This thread does not own the lock " + owner.resource + ". Use the thread that has locked it.");
+                    "This thread does not own the lock " + owner.resource + ". Use the thread that acquired it.");
         }
         return found;
     }

@@ -21,14 +21,17 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.util.StringUtils;
 
-/** Makes jobs of the scheduled methods that have ShedLock's annotation and get their lock from a {@link CoordinationLockProvider}. */
+/**
+ * Creates jobs for scheduled methods that have ShedLock's annotation and get their lock from a
+ * {@link CoordinationLockProvider}.
+ */
 public final class ShedLockJobs implements JobFinder {
 
     private final ConfigurableListableBeanFactory beans;
     private final Supplier<DistributedLockManager> locks;
     private final ScheduledCalls calls;
 
-    /** The beans and the manager are looked up with the first method. */
+    /** Creates the finder. The beans and the lock manager are looked up lazily, when the first method is inspected. */
     public ShedLockJobs(
             ConfigurableListableBeanFactory beans, Supplier<DistributedLockManager> locks, ScheduledCalls calls) {
         this.beans = beans;
@@ -39,7 +42,8 @@ public final class ShedLockJobs implements JobFinder {
     @Override
     public @Nullable Job find(ScheduledMethod method) {
         SchedulerLock annotation = AnnotatedElementUtils.findMergedAnnotation(method.method(), SchedulerLock.class);
-        // ShedLock evaluates an expression for each call, and locks only the creation of a publisher
+        // ShedLock evaluates a name expression on each call, and for reactive methods locks only the creation of the
+        // publisher
         if (annotation == null
                 || !interceptsMethods()
                 || annotation.name().contains("#{")
@@ -65,7 +69,10 @@ public final class ShedLockJobs implements JobFinder {
                         .anyMatch(CoordinationLockProvider.class::isInstance);
     }
 
-    /** In its other mode, ShedLock wraps the scheduler, and locks only the tasks that Spring itself has passed to it. */
+    /**
+     * Whether ShedLock proxies methods. In its other mode, it wraps the scheduler and locks only the tasks submitted by
+     * Spring itself.
+     */
     private boolean interceptsMethods() {
         return beans.getBeansOfType(Advisor.class, false, false).values().stream()
                 .anyMatch(advisor -> advisor.getClass().getSimpleName().equals("MethodProxyScheduledLockAdvisor"));

@@ -10,10 +10,10 @@ import java.util.function.Supplier;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 
-/** A lock of ShedLock that was taken for a tick. Unlocking it ends the run. */
+/** A ShedLock lock acquired for a tick. Unlocking it ends the run. */
 record ShedLockTick(ScheduledCall call, SimpleLock lock) implements SimpleLock {
 
-    /** Claims the tick, and then takes the lock. */
+    /** Claims the tick and then acquires the lock. */
     static Optional<SimpleLock> lock(ScheduledCall call, LockConfiguration times, Supplier<Optional<SimpleLock>> take) {
         Duration maximum = times.getLockAtMostFor().compareTo(LockOptions.LONGEST) > 0
                 ? LockOptions.LONGEST

@@ -7,7 +7,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.util.ClassUtils;
 
-/** Lets the providers of ShedLock and the registries of Spring Integration in an application take a lease with each of their locks. */
+/**
+ * Wraps the application's ShedLock providers and Spring Integration registries so that they also acquire a lease for
+ * each lock.
+ */
 public final class SideBySide implements BeanPostProcessor {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
     private static final boolean HAS_SHEDLOCK =
@@ -17,7 +20,7 @@ public final class SideBySide implements BeanPostProcessor {
 
     private final Supplier<DistributedLockManager> locks;
 
-    /** The manager is asked for with the first lock. */
+    /** Creates the post-processor. The lock manager is looked up lazily, when the first lock is acquired. */
     public SideBySide(Supplier<DistributedLockManager> locks) {
         this.locks = locks;
     }
@@ -28,7 +31,7 @@ public final class SideBySide implements BeanPostProcessor {
         both = HAS_INTEGRATION ? SideBySideRegistry.beside(both, name, locks) : both;
         if (!both.getClass().equals(bean.getClass())) {
             log.info(
-                    "The bean \"{}\" takes a lease with each lock. When all instances do so, replace it by a CoordinationLockProvider, or by a CoordinationLockRegistry of this name (LeaseLockRegistry with Spring Integration 6).",
+                    "The bean \"{}\" also acquires a lease for each lock." + " Once all instances do so, replace it with a CoordinationLockProvider, or with a" + " CoordinationLockRegistry of this name (LeaseLockRegistry with Spring Integration" + " 6).",
                     name);
         }
         return both;

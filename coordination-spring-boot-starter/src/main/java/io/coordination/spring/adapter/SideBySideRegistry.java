@@ -16,7 +16,7 @@ import org.springframework.integration.support.locks.RenewableLockRegistry;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.util.ClassUtils;
 
-/** Takes the lease, and then the lock of the former registry. */
+/** Acquires the lease first, and then the lock of the previous registry. */
 @SuppressWarnings({"rawtypes", "unchecked"}) // Spring Integration 6 has no type parameters
 final class SideBySideRegistry extends LeaseLockRegistry {
     private static final boolean IS_VERSION_7 = ClassUtils.isPresent(
@@ -29,7 +29,7 @@ final class SideBySideRegistry extends LeaseLockRegistry {
         this.former = former;
     }
 
-    /** Returns the bean if it is no distributed registry of another kind. */
+    /** Wraps a third-party distributed registry. Any other bean is returned unchanged. */
     static Object beside(Object bean, String name, Supplier<DistributedLockManager> locks) {
         boolean stays = bean instanceof LeaseLockRegistry
                 || (IS_VERSION_7 && bean instanceof CoordinationLockRegistry)
@@ -77,7 +77,7 @@ final class SideBySideRegistry extends LeaseLockRegistry {
         }
     }
 
-    /** The lease has no time to live, as the former registry may renew its lock by itself. */
+    /** The lease has no time to live, because the previous registry may renew its lock automatically. */
     private record Both(TimedLock lease, Lock former) implements TimedLock {
         @Override
         public boolean enter(Duration wait, @Nullable Duration ttl) throws InterruptedException {
@@ -100,7 +100,7 @@ final class SideBySideRegistry extends LeaseLockRegistry {
             }
         }
 
-        /** The hash code of a lock of Redis changes when it is locked. */
+        /** Uses only the lease, because the hash code of a Redis lock changes when it is locked. */
         @Override
         public int hashCode() {
             return lease.hashCode();

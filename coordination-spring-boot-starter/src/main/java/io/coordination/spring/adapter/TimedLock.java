@@ -8,9 +8,9 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
-/** All ways to take a lock of Spring Integration, by way of one. */
+/** Implements all locking methods of a Spring Integration lock in terms of a single method. */
 interface TimedLock extends Lock {
-    /** @param ttl null for that of the registry */
+    /** @param ttl the time to live, or null for the registry's default */
     boolean enter(Duration wait, @Nullable Duration ttl) throws InterruptedException;
 
     default void enterUninterruptibly(@Nullable Duration ttl) {
@@ -39,13 +39,12 @@ interface TimedLock extends Lock {
 
     @Override
     default Condition newCondition() {
-        throw new UnsupportedOperationException("A distributed lock has no conditions. Publish a message instead.");
+        throw new UnsupportedOperationException("Distributed locks do not support conditions. Publish a message instead.");
     }
 
     private void require(boolean isEntered) {
         if (!isEntered) {
-            throw new ConcurrentModificationException("This thread has lost the lock " + this
-                    + " that it enters again. Check what it has written meanwhile.");
+            throw new ConcurrentModificationException("This thread has lost the lock " + this + " and cannot reenter it. Check what it has written in the meantime.");
         }
     }
 }

@@ -1,11 +1,11 @@
 package io.coordination.spring.adapter;
 
-/** For methods of other libraries that cannot report an interrupt. */
+/** A call made on behalf of a third-party interface method that cannot throw {@link InterruptedException}. */
 @FunctionalInterface
 interface Uninterruptible<T> {
     T call() throws InterruptedException;
 
-    /** Repeats the call after each interrupt, and leaves the thread interrupted. */
+    /** Retries the call after each interrupt, and restores the thread's interrupt status afterward. */
     static <T> T get(Uninterruptible<T> call) {
         boolean interrupted = Thread.interrupted();
         try {

@@ -1,4 +1,4 @@
-/** The interfaces of ShedLock and Spring Integration, on leases. */
+/** Lease-based implementations of the ShedLock and Spring Integration interfaces. */
 @NullMarked
 package io.coordination.spring.adapter;
 

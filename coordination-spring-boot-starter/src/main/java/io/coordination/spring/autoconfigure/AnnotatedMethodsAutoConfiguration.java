@@ -6,7 +6,7 @@ import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Import;
 
-/** The annotations of the starter. */
+/** Auto-configuration for the starter's annotations. */
 @AutoConfiguration(after = {CoordinationAutoConfiguration.class, AopAutoConfiguration.class})
 @EnableConfigurationProperties(CoordinationProperties.class)
 @Import(AnnotatedMethodsConfiguration.class)

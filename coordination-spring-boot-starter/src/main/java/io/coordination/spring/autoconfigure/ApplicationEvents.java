@@ -32,8 +32,8 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * Publishes all application events of coordination; unless a method says otherwise, on threads that listeners may block. Only audit events need
- * Actuator, and so come from its {@code Operator}.
+ * Publishes all coordination application events. Unless a method states otherwise, it uses threads that listeners may
+ * block. Audit events are the exception: they need Actuator, so {@code Operator} publishes them.
  */
 final class ApplicationEvents implements LockObserver, OperationObserver, MessageObserver, StateObserver {
 
@@ -45,10 +45,10 @@ final class ApplicationEvents implements LockObserver, OperationObserver, Messag
     private final ApplicationEventPublisher publisher;
     private final Executor executor;
     private final InOrder messages =
-            new InOrder(MOST_WAITING_MESSAGES, "To keep every dead letter define a bean of type DeadLetters.");
-    private final InOrder states = new InOrder(MOST_WAITING_CHANGES, "The state managers tell the current states.");
-    private final InOrder members = new InOrder(MOST_WAITING_CHANGES, "The Channel tells the current members.");
-    /** Ids of operations whose rollback was published as failed while it still ran. */
+            new InOrder(MOST_WAITING_MESSAGES, "To keep every dead letter, define a bean of type DeadLetters.");
+    private final InOrder states = new InOrder(MOST_WAITING_CHANGES, "Query the state managers for the current states.");
+    private final InOrder members = new InOrder(MOST_WAITING_CHANGES, "Query the Channel for the current members.");
+    /** Ids of operations whose rollback was published as failed while it was still running. */
     private final Set<String> abandonedRollbacks = ConcurrentHashMap.newKeySet();
 
     ApplicationEvents(ApplicationEventPublisher publisher, Executor executor) {
@@ -121,11 +121,11 @@ final class ApplicationEvents implements LockObserver, OperationObserver, Messag
         try {
             publisher.publishEvent(event);
         } catch (RuntimeException e) {
-            log.error("A listener failed at {}; others may not have been told.", event, e);
+            log.error("A listener failed to handle {}; other listeners may not have been notified.", event, e);
         }
     }
 
-    /** Publishes events in their order. If listeners are too slow, later events are left out, so that they do not fill the memory. */
+    /** Publishes events in order. If listeners are too slow, newer events are dropped to bound memory use. */
     private final class InOrder {
 
         private final int mostWaiting;
@@ -145,8 +145,7 @@ final class ApplicationEvents implements LockObserver, OperationObserver, Messag
                 if (!leavesOut) {
                     leavesOut = true;
                     log.warn(
-                            "Event listeners are so slow that {} events wait. {} is not published, nor are later events until"
-                                    + " there is room. {}",
+                            "Event listeners are too slow: {} events are pending." + " {} is not published, nor are later events until the backlog shrinks. {}",
                             mostWaiting,
                             event,
                             advice);

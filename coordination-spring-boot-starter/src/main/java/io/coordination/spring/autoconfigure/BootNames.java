@@ -1,6 +1,9 @@
 package io.coordination.spring.autoconfigure;
 
-/** The auto-configurations of Spring Boot that ours come after. Spring Boot 4 moved each of them to another package. */
+/**
+ * The names of the Spring Boot auto-configurations that must be applied before ours. Spring Boot 4 moved each of them
+ * to a different package.
+ */
 final class BootNames {
 
     static final String DATA_SOURCE_3 = "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration";

@@ -10,7 +10,10 @@ import org.springframework.boot.SpringBootVersion;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Refuses an unsupported Spring Boot before any auto-configuration is loaded. It must use only types that Spring Boot 2 has too. */
+/**
+ * Rejects an unsupported Spring Boot version before any auto-configuration is loaded. Must use only types that also
+ * exist in Spring Boot 2.
+ */
 final class BootVersionCheck implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
     private static final Logger log = LoggerFactory.getLogger(BootVersionCheck.class);
@@ -25,7 +28,7 @@ final class BootVersionCheck implements ApplicationContextInitializer<Configurab
         check(SpringBootVersion.getVersion());
     }
 
-    /** An unknown version passes, as a repackaged application may have lost it. */
+    /** An unknown version is accepted, because repackaging an application can remove the version information. */
     static void check(@Nullable String version) {
         Matcher numbers = VERSION.matcher(String.valueOf(version));
         if (!numbers.lookingAt()) {

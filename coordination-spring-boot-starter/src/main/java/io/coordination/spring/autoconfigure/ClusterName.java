@@ -7,7 +7,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
-/** Only instances of one cluster link. By default, listed ones take the name of the application, and discovered ones the name under which they share their locks. */
+/**
+ * Resolves the cluster name. Only instances of the same cluster link. By default, listed instances use the application
+ * name, and discovered instances use the name under which they share their locks.
+ */
 final class ClusterName {
     private static final Logger log = LoggerFactory.getLogger(ClusterName.class);
     private static final String DEFAULT = "default";
@@ -19,14 +22,16 @@ final class ClusterName {
         return name == null ? DEFAULT : name;
     }
 
-    /** For copies that find each other in a store that other applications may use. */
+    /**
+     * Warns if no name is configured. This matters when instances discover each other in a store that other
+     * applications may also use.
+     */
     static void warnIfMissing(CoordinationProperties properties, Environment environment) {
         if (configured(properties, environment) != null) {
             return;
         }
         String risk =
-                ", so this instance joins the cluster \"default\". It links with every such application in the same store, and they get each"
-                        + " other's messages.";
+                ", so this instance joins the cluster \"default\"." + " It links with every other unnamed application in the same store, and they receive" + " each other's messages.";
         if (properties.store() == Store.JDBC && properties.jdbc().application() != null) {
             log.warn("coordination.jdbc.application is empty{} Set coordination.peers.cluster.", risk);
         } else {

@@ -14,7 +14,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
 
-/** Beans that several parts need. */
+/** Beans shared by several auto-configurations. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(CoordinationProperties.class)
 final class CommonConfiguration {
@@ -44,7 +44,7 @@ final class CommonConfiguration {
         return new ShutdownWaits();
     }
 
-    /** Empty unless the application enables them, and the JDK has them. */
+    /** Returns an executor only if the application enables virtual threads and the JDK supports them. */
     static Optional<Executor> virtualThreads(String prefix, Environment environment) {
         return environment.getProperty("spring.threads.virtual.enabled", boolean.class, false)
                         && Runtime.version().feature() >= 21
@@ -52,13 +52,13 @@ final class CommonConfiguration {
                 : Optional.empty();
     }
 
-    /** An executor for code of the application. */
+    /** Returns an executor for application callbacks. */
     static Executor callbacks(Environment environment) {
         Executor virtual = virtualThreads("coordination-", environment).orElse(null);
         if (virtual == null) {
             return Callbacks.defaultExecutor();
         }
-        // A virtual thread has the class loader of the thread that starts it, which may be any
+        // A virtual thread inherits the context class loader of the arbitrary thread that starts it
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
         return task -> virtual.execute(() -> {
             Thread.currentThread().setContextClassLoader(loader);

@@ -17,8 +17,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * As {@code @ConditionalOnProperty}, but agrees with {@link CoordinationProperties}: an empty value is missing, spaces around a value do not count, and {@code no},
- * {@code off} and {@code 0} are false.
+ * Like {@code @ConditionalOnProperty}, but consistent with how {@link CoordinationProperties} is bound: an empty value
+ * counts as missing, surrounding whitespace is ignored, and {@code no}, {@code off} and {@code 0} are false.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
@@ -27,12 +27,12 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 
     String name();
 
-    /** By default any value that is not false. */
+    /** The expected value. By default, any value other than false matches. */
     String havingValue() default "";
 
     boolean matchIfMissing() default false;
 
-    /** Comes before the conditions that look for beans. */
+    /** Evaluated before the bean conditions. */
     @Order(Ordered.HIGHEST_PRECEDENCE + 40)
     final class OnSetting extends SpringBootCondition {
 

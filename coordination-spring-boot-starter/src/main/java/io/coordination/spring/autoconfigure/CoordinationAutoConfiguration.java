@@ -38,7 +38,7 @@ import org.springframework.core.task.TaskDecorator;
 import org.springframework.core.task.support.CompositeTaskDecorator;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Locks: the lease store and the lock manager. */
+/** Auto-configuration for the lease store and the lock manager. */
 @AutoConfiguration
 @Import(CommonConfiguration.class)
 public final class CoordinationAutoConfiguration {
@@ -65,9 +65,7 @@ public final class CoordinationAutoConfiguration {
                             : "There is no RedisConnectionFactory. Add spring-boot-starter-data-redis, and set spring.data.redis.host.");
         }
         if (properties.store() == null) {
-            log.warn("Coordination is limited to this JVM: other instances of the application do not see its locks."
-                    + " If there are several, set coordination.store=jdbc or redis, or list them in coordination.peers.members."
-                    + " If there is only one, set coordination.store=local to say so and silence this line.");
+            log.warn("Coordination is limited to this JVM: other instances of the application do not see its" + " locks. If there are several, set coordination.store=jdbc or redis, or list them in" + " coordination.peers.members. If there is only one, set coordination.store=local to" + " suppress this warning.");
         }
         return new LocalLeaseStore(time);
     }
@@ -103,12 +101,12 @@ public final class CoordinationAutoConfiguration {
             ObjectProvider<TaskDecorator> decorators,
             Environment environment) {
         if (!node.store().equals("local")) {
-            log.info("Instance {}: {} arbitrates locks, {}", node.id(), node.store(), node.scope());
+            log.info("Instance {} uses the lock store {} ({})", node.id(), node.store(), node.scope());
         }
         SingletonSupplier<TaskDecorator> decorator = SingletonSupplier.of(
                 () -> new CompositeTaskDecorator(decorators.orderedStream().toList()));
         LockManagerBuilder builder = new LockManagerBuilder()
-                // Votes take their tokens from the same clock
+                // The voter derives its tokens from the same clock
                 .process(own.id())
                 .clock(own.clock())
                 .timeSource(own.time())

@@ -21,7 +21,10 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 
-/** Links between instances that are not listed, and find each other in the database or the Redis of their locks. */
+/**
+ * Auto-configuration for links between unlisted instances, which discover each other through the database or Redis that
+ * stores their locks.
+ */
 @AutoConfiguration(
         before = CoordinationAutoConfiguration.class,
         after = {
@@ -34,7 +37,7 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnSetting(name = "coordination.peers.enabled", matchIfMissing = true)
 public final class CoordinationDiscoveryAutoConfiguration {
 
-    /** The start and a pause of the application wait no longer for the store. */
+    /** The maximum time to wait for the store when the application starts or is paused. */
     private static final long PATIENCE_SECONDS = 3;
 
     @Bean

@@ -18,7 +18,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
-/** Elections of leaders. */
+/** Auto-configuration for leader election. */
 @AutoConfiguration(after = {CoordinationAutoConfiguration.class, CoordinationMessagesAutoConfiguration.class})
 @ConditionalOnSingleCandidate(DistributedLockManager.class)
 public final class CoordinationElectionAutoConfiguration {
@@ -51,7 +51,7 @@ public final class CoordinationElectionAutoConfiguration {
         return builder.build();
     }
 
-    /** In percent of all processors; -1 if unknown. */
+    /** Returns the system load as a percentage of all processors, or -1 if it is unknown. */
     private static int load() {
         OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
         double load = system.getSystemLoadAverage();

@@ -27,7 +27,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 
-/** The Actuator endpoint, and the history that it shows. */
+/** Auto-configuration for the Actuator endpoint and the history it shows. */
 @AutoConfiguration(after = {CoordinationAutoConfiguration.class, CoordinationOperationsAutoConfiguration.class})
 @ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class})
 @ConditionalOnBean(DistributedLockManager.class)

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** Explains what keeps an application with coordination from starting. */
+/** Explains startup failures caused by the coordination starter. */
 final class CoordinationFailureAnalyzer extends AbstractFailureAnalyzer<CoordinationException> {
 
     @Override
@@ -18,8 +18,7 @@ final class CoordinationFailureAnalyzer extends AbstractFailureAnalyzer<Coordina
         if (cause instanceof LinkException) {
             return new FailureAnalysis(
                     String.valueOf(cause.getMessage()),
-                    "Correct this as described. With a database or Redis, coordination.peers.enabled=false starts the application"
-                            + " without links. It then shares locks, but no messages.",
+                    "Fix the problem described above. With a database or Redis," + " coordination.peers.enabled=false starts the application without links." + " It then shares locks, but no messages.",
                     cause);
         } else if (cause instanceof DataDirectoryException
                 || cause instanceof BootVersionCheck.UnsupportedBootException) {
@@ -27,31 +26,25 @@ final class CoordinationFailureAnalyzer extends AbstractFailureAnalyzer<Coordina
         } else if (cause instanceof SeveralLeaseStoresException) {
             return new FailureAnalysis(
                     String.valueOf(cause.getMessage()),
-                    "Remove all but one of these beans, or mark the one that arbitrates with @Primary. Two stores would"
-                            + " each grant the same lock.",
+                    "Remove all but one of these beans, or mark the one to use with @Primary." + " Two stores would each grant the same lock.",
                     cause);
         } else if (cause instanceof InvalidAnnotationException) {
             return new FailureAnalysis(
                     String.valueOf(cause.getMessage()),
-                    "Change the annotations, or the settings under coordination, as said for each. A method that Spring"
-                            + " cannot intercept can take its lock or its turn itself: DistributedLockManager.run(...),"
-                            + " AtomicOperationExecutor.execute(...).",
+                    "Change the annotations, or the settings under coordination, as described for each" + " problem. A method that Spring cannot intercept can acquire its lock or run its" + " operation programmatically: DistributedLockManager.run(...)," + " AtomicOperationExecutor.execute(...).",
                     cause);
         }
         return null;
     }
 
-    /** Thrown at start-up when the application defines several lease stores and none of them is primary. */
+    /** Thrown at startup when the application defines several lease stores and none of them is primary. */
     static final class SeveralLeaseStoresException extends CoordinationException {
 
         private static final long serialVersionUID = 1L;
 
         SeveralLeaseStoresException(Collection<String> beans) {
             super(
-                    "Locks need one lease store that arbitrates, but the application defines " + beans.size() + ":"
-                            + beans.stream()
-                                    .map(bean -> System.lineSeparator() + "    - " + bean)
-                                    .collect(Collectors.joining()),
+                    "Locks need exactly one lease store, but the application defines " + beans.size() + ":" + beans.stream().map(bean -> System.lineSeparator() + "    - " + bean).collect(Collectors.joining()),
                     null);
         }
     }

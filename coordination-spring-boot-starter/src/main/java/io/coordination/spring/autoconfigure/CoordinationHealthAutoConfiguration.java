@@ -30,7 +30,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.core.type.AnnotationMetadata;
 
-/** The health of coordination. */
+/** Auto-configuration for the coordination health indicator. */
 @AutoConfiguration(after = CoordinationAutoConfiguration.class)
 @ConditionalOnBean(DistributedLockManager.class)
 public final class CoordinationHealthAutoConfiguration {
@@ -72,7 +72,10 @@ public final class CoordinationHealthAutoConfiguration {
             return Boot3HealthIndicator.of(check(beans));
         }
 
-        /** Spring Boot looks for indicators by type before they are created, and the method above cannot declare it. */
+        /**
+         * Sets the bean's target type. Spring Boot looks up indicators by type before creating them, and the bean
+         * method above cannot declare that type.
+         */
         static final class BeanType implements ImportBeanDefinitionRegistrar {
 
             @Override

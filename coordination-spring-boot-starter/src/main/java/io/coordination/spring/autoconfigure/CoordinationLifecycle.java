@@ -11,8 +11,9 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 
 /**
- * Starts and ends one part of coordination with the application, in its {@link Phases phase}. Spring waits for the end, at most for its time-out for a phase. A context
- * that is paused or stopped, and not closed, may start again.
+ * Starts and stops one coordination component with the application, in its {@link Phases phase}. Spring waits for the
+ * stop to complete, up to its timeout per shutdown phase. A context that is paused or stopped, but not closed, may be
+ * restarted.
  */
 final class CoordinationLifecycle implements SmartLifecycle, ApplicationListener<ContextClosedEvent> {
 
@@ -44,7 +45,10 @@ final class CoordinationLifecycle implements SmartLifecycle, ApplicationListener
         return this;
     }
 
-    /** Whether the process goes on after {@code main} for this part. All other threads of coordination are daemons. */
+    /**
+     * Sets whether this component keeps the JVM alive after {@code main} returns. All other coordination threads are
+     * daemon threads.
+     */
     CoordinationLifecycle keepsRunningIf(BooleanSupplier condition) {
         keepsRunning = condition;
         return this;
@@ -62,7 +66,7 @@ final class CoordinationLifecycle implements SmartLifecycle, ApplicationListener
 
     @Override
     public void onApplicationEvent(ContextClosedEvent event) {
-        // Child contexts, such as that of the management port, pass their events on to this one
+        // Child contexts, such as the management context, propagate their events to this context
         closing |= event.getApplicationContext().equals(context);
     }
 
@@ -85,7 +89,7 @@ final class CoordinationLifecycle implements SmartLifecycle, ApplicationListener
         try {
             Thread.sleep(Long.MAX_VALUE);
         } catch (InterruptedException end) {
-            // The application closes, or is paused
+            // The application is closing or being paused
         }
     }
 

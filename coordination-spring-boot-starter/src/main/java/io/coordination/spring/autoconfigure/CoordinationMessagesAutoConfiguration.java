@@ -34,7 +34,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Messages between instances: the synchronizer, its subscribers and the codec of payloads. */
+/** Auto-configuration for messages between instances: the synchronizer, its subscribers and the payload codec. */
 @AutoConfiguration(
         after = CoordinationAutoConfiguration.class,
         afterName = {BootNames.JACKSON_OF_3, BootNames.JACKSON_OF_4})
@@ -94,7 +94,7 @@ public final class CoordinationMessagesAutoConfiguration {
         return durable == null ? builder.build() : durable.around(builder.build(), kept);
     }
 
-    /** A bean that takes dead letters may need the synchronizer. */
+    /** Looks up the bean lazily, because a dead letter handler may depend on the synchronizer. */
     static DeadLetters lookedUpLate(ObjectProvider<DeadLetters> beans) {
         return letter -> {
             DeadLetters taker = beans.getIfUnique();
@@ -144,9 +144,7 @@ public final class CoordinationMessagesAutoConfiguration {
         return new InvalidConfigurationPropertyValueException(
                 TOPICS,
                 publishing,
-                "Durable messages are written into the database of the application, and there is no DataSource, or several of which none is"
-                        + " primary. Add spring-boot-starter-jdbc and set spring.datasource.url, name one in coordination.jdbc.data-source, or set"
-                        + " \"publish\" to after-commit." + MissingDataSourceAnalyzer.WITH_R2DBC);
+                "Durable messages are written to the application's database, but there is no" + " DataSource, or several of which none is primary." + " Add spring-boot-starter-jdbc and set spring.datasource.url, name one in" + " coordination.jdbc.data-source, or set \"publish\" to after-commit." + MissingDataSourceAnalyzer.WITH_R2DBC);
     }
 
     private static void requireOwnSynchronizer(Map<String, Publishing> publishing, ApplicationContext context) {
@@ -154,8 +152,7 @@ public final class CoordinationMessagesAutoConfiguration {
             throw new InvalidConfigurationPropertyValueException(
                     TOPICS,
                     publishing,
-                    "The application defines its own CrossInstanceSynchronizer, which does not know how these topics publish. Call"
-                            + " SynchronizerBuilder.publishing where it is built, and remove \"publish\" from the properties.");
+                    "The application defines its own CrossInstanceSynchronizer, which does not see the" + " publish settings of these topics. Call SynchronizerBuilder.publishing where it" + " is built, and remove \"publish\" from the properties.");
         }
     }
 

@@ -22,7 +22,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.context.annotation.Bean;
 import org.springframework.util.function.SingletonSupplier;
 
-/** The meters of all parts, where the application has a meter registry. */
+/** Auto-configuration for all coordination meters, applied if the application has a meter registry. */
 @AutoConfiguration(
         after = CoordinationAutoConfiguration.class,
         afterName = {

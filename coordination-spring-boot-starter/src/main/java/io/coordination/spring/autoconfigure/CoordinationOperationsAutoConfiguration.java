@@ -37,13 +37,13 @@ import org.springframework.core.env.Environment;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Operations: the executor, and the context in which it runs them. */
+/** Auto-configuration for the operation executor and the context in which it runs operations. */
 @AutoConfiguration(after = CoordinationAutoConfiguration.class)
 public final class CoordinationOperationsAutoConfiguration {
 
     private static final String PHASE_TIMEOUT = "spring.lifecycle.timeout-per-shutdown-phase";
 
-    /** Spring Boot's default for a phase. */
+    /** Spring Boot's default timeout per shutdown phase. */
     private static final Duration USUAL_PHASE_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Logger log = LoggerFactory.getLogger(CoordinationOperationsAutoConfiguration.class);
@@ -88,9 +88,7 @@ public final class CoordinationOperationsAutoConfiguration {
                 Binder.get(environment).bind(PHASE_TIMEOUT, Duration.class).orElse(USUAL_PHASE_TIMEOUT);
         if (timeout.compareTo(phase) > 0) {
             log.warn(
-                    "Operations may go on for {} when the application closes, but Spring waits only {} and then stops what they"
-                            + " need. Set {} to more than coordination.operations.shutdown.timeout, with time left for"
-                            + " undoing those that are cancelled.",
+                    "Operations may keep running for {} during shutdown, but Spring waits only {} and" + " then stops the beans they depend on. Set {} to more than" + " coordination.operations.shutdown.timeout, leaving time to roll back canceled" + " operations.",
                     timeout,
                     phase,
                     PHASE_TIMEOUT);
@@ -111,7 +109,10 @@ public final class CoordinationOperationsAutoConfiguration {
         return new OperationsView(executor, totals, history.getIfAvailable());
     }
 
-    /** The innermost one of ours: so log lines of observation handlers do not count as lines of the operation. */
+    /**
+     * Ordered innermost among the built-in beans, so that log lines from observation handlers are not attributed to the
+     * operation.
+     */
     @Bean
     @Order(200)
     @ConditionalOnMissingBean
@@ -134,7 +135,9 @@ public final class CoordinationOperationsAutoConfiguration {
     @ConditionalOnClass(ObservationRegistry.class)
     static class Observed {
 
-        /** Looks up the registry at the first operation: beans that the registry needs may need the executor. */
+        /**
+         * Looks up the registry on the first operation, because the registry's dependencies may depend on the executor.
+         */
         @Bean
         @Order(100)
         @ConditionalOnMissingBean
@@ -156,7 +159,7 @@ public final class CoordinationOperationsAutoConfiguration {
     @ConditionalOnClass(ContextSnapshotFactory.class)
     static class Propagated {
 
-        /** The outermost one, so that it restores the thread-locals last. */
+        /** Ordered outermost, so that it restores the thread-locals last. */
         @Bean
         @Order(0)
         @ConditionalOnMissingBean

@@ -36,7 +36,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.StringUtils;
 
-/** Links to other instances, and the lease store in which a majority of them arbitrates. */
+/** Auto-configuration for the links to other instances, and for the lease store that grants locks by majority vote. */
 @AutoConfiguration(
         before = CoordinationAutoConfiguration.class,
         after = {ApplicationAvailabilityAutoConfiguration.class, SslAutoConfiguration.class})
@@ -97,7 +97,7 @@ public final class CoordinationPeersAutoConfiguration {
         return builder.build();
     }
 
-    /** The links are closed with their bean, after all locks are released. */
+    /** The links are closed when their bean is destroyed, after all locks have been released. */
     @Bean
     CoordinationLifecycle coordinationPeerLifecycle(
             ObjectProvider<PeerChannel> channel, ObjectProvider<PeerLeaseStore> store, ApplicationContext context) {

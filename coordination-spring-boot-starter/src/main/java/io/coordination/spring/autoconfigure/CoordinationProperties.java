@@ -23,20 +23,24 @@ import org.springframework.validation.Errors;
 import org.springframework.validation.Validator;
 
 /**
- * The properties under {@code coordination}. Binding checks all of them at once; what is wrong stops the application.
+ * The properties under {@code coordination}. All of them are validated together during binding, and an invalid value
+ * prevents startup.
  *
- * @param nodeId Unique name of this instance. Host name by default, numbered for further copies with that host name.
- * @param store Store that grants leases: a majority of peers.members, a database, Redis, or this JVM. The members by default if there are any, else this JVM.
- * @param peers The other instances.
- * @param locks Locks.
- * @param operations Operations.
- * @param messages Messages between instances.
- * @param election Elections of leaders.
- * @param jdbc Use of a database.
- * @param redis Use of Redis.
- * @param websocket Browsers of the application.
- * @param sideBySide Whether the LockProvider and LockRegistry beans of other libraries also take a lease with each lock, for a rolling update.
- * @param page The page about all instances.
+ * @param nodeId Unique name of this instance. Defaults to the host name, with a number appended for additional
+ *     instances with that host name.
+ * @param store Store that grants leases: a majority of peers.members, a database, Redis, or this JVM. Defaults to the
+ *     members if any are listed, and to this JVM otherwise.
+ * @param peers Settings for the other instances.
+ * @param locks Lock settings.
+ * @param operations Operation settings.
+ * @param messages Settings for messages between instances.
+ * @param election Leader election settings.
+ * @param jdbc Database settings.
+ * @param redis Redis settings.
+ * @param websocket Settings for the application's WebSocket clients.
+ * @param sideBySide Whether the LockProvider and LockRegistry beans of other libraries also acquire a lease for each
+ *     lock, to allow a rolling update.
+ * @param page Settings for the status page that shows all instances.
  */
 @ConfigurationProperties(prefix = "coordination", ignoreUnknownFields = false)
 public record CoordinationProperties(
@@ -57,7 +61,7 @@ public record CoordinationProperties(
     @ConstructorBinding
     public CoordinationProperties {}
 
-    /** With the defaults of the other components. */
+    /** Creates properties with default values for the remaining components. */
     public CoordinationProperties(
             @Nullable String nodeId,
             @Nullable Store store,
@@ -83,7 +87,10 @@ public record CoordinationProperties(
                 PageSettings.DEFAULTS);
     }
 
-    /** Hashes one component only: Spring looks for beans by their hash while it starts, and that of a large record takes long to link. */
+    /**
+     * Hashes only one component. Spring hashes beans during startup, and the generated {@code hashCode} of a large
+     * record is slow to bootstrap.
+     */
     @Override
     public int hashCode() {
         return Objects.hashCode(nodeId);
@@ -103,13 +110,13 @@ public record CoordinationProperties(
 
     /** The kinds of lease store. */
     public enum Store {
-        /** The JVM of the application: its threads exclude each other, other instances are not seen. */
+        /** The application's JVM. Locks are exclusive among its threads, but not across instances. */
         LOCAL,
         /** A majority of the instances in coordination.peers.members. */
         PEERS,
         /** A database: PostgreSQL, MariaDB, MySQL or H2. */
         JDBC,
-        /** One Redis. */
+        /** A single Redis server. */
         REDIS
     }
 
@@ -121,35 +128,49 @@ public record CoordinationProperties(
         return store;
     }
 
-    /** Whether instances find each other in the store. */
+    /** Whether instances discover each other through the store. */
     boolean discovers() {
         return peers.enabled() && peers.members().isEmpty() && (store == Store.JDBC || store == Store.REDIS);
     }
 
-    /** As given, or the host name. Only for checks before there is an {@code OwnProcess}, which has the real one. */
+    /**
+     * The configured node id, or the host name. Only for checks that run before {@code OwnProcess}, which has the
+     * actual node id, is available.
+     */
     String effectiveNodeId() {
         return nodeId != null ? nodeId : NodeName.ofThisMachine(System.getenv());
     }
 
     /**
-     * The other instances, and how this one talks to them.
+     * Settings for the other instances and the links to them.
      *
-     * @param enabled Whether this instance knows of the others. If not, it ignores listed members, and does not look for others in the store.
-     * @param members Addresses of all voters, by node id, such as ws://host:8090; the same on all instances.
-     * @param role Whether this instance has a vote. A voter is a key of members. By default it is one if it is such a key.
-     * @param workers Whether instances without a vote may take locks.
-     * @param cluster Only instances of one cluster link. By default the application's name; for copies, its name in the store.
-     * @param port Where this instance listens. By default the port of its own address in members, or any free one without members.
-     * @param address Network interface on which this instance listens. All by default.
-     * @param ssl Certificates for both directions.
-     * @param previousMembers Node ids of the voters before a change of members; to be given during the change.
-     * @param fresh Whether voters that all restart together may vote at once. Only where no earlier process can still run.
-     * @param secret Shared secret of all members, at least 16 characters. Members need it, or an SSL bundle. Copies that have one link only with copies that know it.
-     * @param grant Longest time that a vote lasts; longer leases live by renewal. A voter that restarts may be silent so long.
-     * @param dataDirectory Directory that survives restarts, where this voter keeps the bound of its tokens. Without one they rise by the wall clocks.
-     * @param maxClockDifference By how much the wall clocks of two instances may differ.
-     * @param advertise Host, or host:port, that other instances dial when they find this one in the store. The addresses of this machine by default.
-     * @param direct Whether instances that find each other in the store link over the network. If not, no port is opened, and messages go through the store.
+     * @param enabled Whether this instance links with other instances. If disabled, it ignores listed members and does
+     *     not discover instances through the store.
+     * @param members Addresses of all voters by node id, such as ws://host:8090. Must be the same on all instances.
+     * @param role Whether this instance votes. A voter must be a key of members. By default, an instance is a voter if
+     *     it is listed there.
+     * @param workers Whether non-voting instances may acquire locks.
+     * @param cluster Cluster name. Only instances of the same cluster link. Defaults to the application name or, for
+     *     discovered instances, to the application's name in the store.
+     * @param port Port on which this instance listens. Defaults to the port of its own address in members, or to any
+     *     free port if there are no members.
+     * @param address Network interface on which this instance listens. Defaults to all interfaces.
+     * @param ssl Certificates for inbound and outbound links.
+     * @param previousMembers Node ids of the voters before a change of members. Set this while the change is rolled
+     *     out.
+     * @param fresh Whether voters that all restart together may vote immediately. Only safe if no earlier process can
+     *     still be running.
+     * @param secret Shared secret of all members, at least 16 characters long. Listed instances need either this or an
+     *     SSL bundle. Discovered instances with a secret link only with instances that have the same secret.
+     * @param grant Maximum duration of a vote. Longer leases are kept alive by renewal. A restarted voter may abstain
+     *     for this long.
+     * @param dataDirectory Persistent directory in which this voter stores the upper bound of its fencing tokens.
+     *     Without one, tokens rely on the wall clocks to increase.
+     * @param maxClockDifference Maximum difference between the wall clocks of two instances.
+     * @param advertise Host, or host:port, to which other instances connect when they discover this instance in the
+     *     store. Defaults to the addresses of this machine.
+     * @param direct Whether discovered instances link directly over the network. If disabled, no port is opened and
+     *     messages go through the store.
      */
     public record Peers(
             @DefaultValue("true") boolean enabled,
@@ -176,7 +197,7 @@ public record CoordinationProperties(
             dataDirectory = enabled ? dataDirectory : null;
         }
 
-        /** With direct links, at addresses that instances find themselves. */
+        /** Creates settings with direct links and automatically detected addresses. */
         public Peers(
                 boolean enabled,
                 Map<String, String> members,
@@ -211,54 +232,57 @@ public record CoordinationProperties(
                     true);
         }
 
-        /** Leaves out the secret. */
+        /** Omits the secret. */
         @Override
         public String toString() {
             return "Peers" + members;
         }
     }
 
-    /** Whether an instance has a vote. */
+    /** Whether an instance votes on locks. */
     public enum Role {
-        /** It has one. */
+        /** The instance votes. */
         VOTER,
-        /** It has none: it dials the voters, and asks them. */
+        /** The instance does not vote. It connects to the voters and requests locks from them. */
         WORKER
     }
 
     /**
-     * Certificates of links.
+     * TLS settings for links.
      *
-     * @param bundle Name of the SSL bundle for mutual TLS. Members need it, or a secret. Copies that have one link only with copies whose certificate it trusts.
-     * @param legacyCipher Whether copies link with copies of release 0.2, which have no TLS. By default they do, unless that would bypass the secret or the bundle.
+     * @param bundle Name of the SSL bundle for mutual TLS. Listed instances need either this or a secret. Discovered
+     *     instances with a bundle link only with instances whose certificate it trusts.
+     * @param legacyCipher Whether discovered instances link with instances of release 0.2, which do not support TLS.
+     *     Enabled by default, unless that would bypass the secret or the bundle.
      */
     public record Ssl(@Nullable String bundle, @Nullable Boolean legacyCipher) {
 
         @ConstructorBinding
         public Ssl {}
 
-        /** With the default for copies of release 0.2. */
+        /** Creates settings with the default for {@code legacyCipher}. */
         public Ssl(@Nullable String bundle) {
             this(bundle, null);
         }
     }
 
     /**
-     * How locks behave where nothing more specific is said.
+     * Default settings for all locks.
      *
      * @param lease How long a lease outlives its holder's last successful renewal.
-     * @param waitAtMost How long to wait for a lease; 0 tries once. Retry interval times maximum retries by default.
-     * @param retryInterval Least pause between a waiter's attempts, unless a release wakes it.
-     * @param maxRetries Number of retry intervals to wait for a lease when no wait is given.
-     * @param maximumHold How long a lease may be held: it ends then although its holder goes on.
-     * @param onLost Whether a lost lease only fails the call at its end, or also interrupts the method.
+     * @param waitAtMost How long to wait for a lease; 0 tries once. Defaults to the retry interval multiplied by the
+     *     maximum number of retries.
+     * @param retryInterval Minimum pause between a waiter's attempts, unless a release wakes it.
+     * @param maxRetries Number of retry intervals to wait for a lease when no wait time is set.
+     * @param maximumHold Maximum time a lease may be held. It then expires even if its holder is still running.
+     * @param onLost Whether a lost lease only fails the call when it ends, or also interrupts the method.
      * @param whenBusy Whether a call fails or is skipped when its lock stays busy.
-     * @param onStoreFailure Whether a call fails, is skipped, or runs without its lock when the store does not answer.
-     * @param minimumHold Least time for which a lock stays taken, even if its holder finishes earlier.
-     * @param renew Whether leases renew themselves until they are released.
-     * @param maximumWaiting Most acquisitions that may wait at a time, over all locks.
-     * @param maximumResources Most locks that may be held or waited for at a time.
-     * @param names Settings by lock name. They override annotations and the general settings.
+     * @param onStoreFailure Whether a call fails, is skipped, or runs without its lock when the store does not respond.
+     * @param minimumHold Minimum time a lock stays held, even if its holder finishes earlier.
+     * @param renew Whether leases are renewed automatically until they are released.
+     * @param maximumWaiting Maximum number of waiting acquisitions across all locks.
+     * @param maximumResources Maximum number of locks that may be held or waited for at a time.
+     * @param names Settings by lock name. They override annotations and the default settings.
      */
     public record Locks(
             @DefaultValue("30s") Duration lease,
@@ -279,7 +303,7 @@ public record CoordinationProperties(
             names = Map.copyOf(names);
         }
 
-        /** {@return what applies to a lock of a name that is not among {@link #names()}} */
+        /** {@return the options for locks whose name is not in {@link #names()}} */
         public LockOptions options() {
             return new LockOptions(
                     lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold);
@@ -287,19 +311,20 @@ public record CoordinationProperties(
     }
 
     /**
-     * How the locks of one name differ from all others; null means that they do not.
+     * Overrides for the locks of one name. A null component is not overridden.
      *
      * @param lease How long a lease outlives its holder's last successful renewal.
      * @param waitAtMost How long to wait for a lease; 0 tries once.
-     * @param retryInterval Least pause between a waiter's attempts, unless a release wakes it.
-     * @param maxRetries Number of retry intervals to wait for a lease when no wait is given.
-     * @param maximumHold How long a lease may be held: it ends then although its holder goes on.
-     * @param onLost Whether a lost lease only fails the call at its end, or also interrupts the method.
+     * @param retryInterval Minimum pause between a waiter's attempts, unless a release wakes it.
+     * @param maxRetries Number of retry intervals to wait for a lease when no wait time is set.
+     * @param maximumHold Maximum time a lease may be held. It then expires even if its holder is still running.
+     * @param onLost Whether a lost lease only fails the call when it ends, or also interrupts the method.
      * @param whenBusy Whether a call fails or is skipped when its lock stays busy.
-     * @param onStoreFailure Whether a call fails, is skipped, or runs without its lock when the store does not answer.
-     * @param minimumHold Least time for which a lock stays taken, even if its holder finishes earlier.
-     * @param renew Whether leases renew themselves until they are released.
-     * @param permits How many callers may hold the lock at once for each key, on all instances together; from 1 to 1000.
+     * @param onStoreFailure Whether a call fails, is skipped, or runs without its lock when the store does not respond.
+     * @param minimumHold Minimum time a lock stays held, even if its holder finishes earlier.
+     * @param renew Whether leases are renewed automatically until they are released.
+     * @param permits Number of callers that may hold the lock concurrently for each key, across all instances; from 1
+     *     to 1000.
      */
     @ConfigurationPropertiesSource
     public record NamedLock(
@@ -318,7 +343,7 @@ public record CoordinationProperties(
         @ConstructorBinding
         public NamedLock {}
 
-        /** Creates settings that give no number of permits. */
+        /** Creates settings without a number of permits. */
         public NamedLock(
                 @Nullable Duration lease,
                 @Nullable Duration waitAtMost,
@@ -346,18 +371,22 @@ public record CoordinationProperties(
     }
 
     /**
-     * How a database is used.
+     * Database settings.
      *
-     * @param dataSource Name of the DataSource bean for locks, where there are several. The only or primary one by default. Locks use a bean beside the primary one as it is; otherwise they open connections with its settings.
-     * @param lockTable Table in which coordination.store=jdbc keeps who holds which lock.
-     * @param fenceTable Table in which the fencing guard keeps the largest token of each lock.
-     * @param inboxTable Table in which subscribers keep which messages they have handled.
+     * @param dataSource Name of the DataSource bean to use for locks if there are several. Defaults to the only or
+     *     primary bean. Locks use a non-primary bean directly; otherwise they open their own connections with the
+     *     bean's settings.
+     * @param lockTable Table in which coordination.store=jdbc stores the holder of each lock.
+     * @param fenceTable Table in which the fencing guard stores the largest token of each lock.
+     * @param inboxTable Table in which subscribers record the messages they have handled.
      * @param stateTable Table of shared states.
-     * @param initializeSchema When to create the tables at start-up: always, in embedded databases only, or never.
-     * @param application Instances with the same one share locks, states, tokens and durable messages in these tables. The name of the application by default.
+     * @param initializeSchema When to create the tables at startup: always, in embedded databases only, or never.
+     * @param application Name under which instances share locks, states, tokens and durable messages in these tables.
+     *     Defaults to the application name.
      * @param outboxTable Table of durable messages.
-     * @param mailboxTable Table that carries messages between instances without a direct link. PostgreSQL needs it only where notifications do not arrive.
-     * @param jobTable Table of the last ticks and runs of scheduled jobs, beside that of the locks.
+     * @param mailboxTable Table that carries messages between instances without a direct link. On PostgreSQL, it is
+     *     needed only if notifications are not delivered.
+     * @param jobTable Table of the latest ticks and runs of scheduled jobs, in the same database as the lock table.
      */
     public record Jdbc(
             @Nullable String dataSource,
@@ -374,7 +403,7 @@ public record CoordinationProperties(
         @ConstructorBinding
         public Jdbc {}
 
-        /** Without a name for the application, and with the usual names of the further tables. */
+        /** Creates settings without an application name and with default names for the remaining tables. */
         public Jdbc(
                 @Nullable String dataSource,
                 String lockTable,
@@ -394,7 +423,7 @@ public record CoordinationProperties(
                     MailboxTable.DEFAULT_NAME);
         }
 
-        /** With the usual table of jobs. */
+        /** Creates settings with the default job table. */
         public Jdbc(
                 @Nullable String dataSource,
                 String lockTable,
@@ -420,18 +449,21 @@ public record CoordinationProperties(
     }
 
     /**
-     * How Redis is used, with coordination.store=redis.
+     * Redis settings, used with coordination.store=redis.
      *
-     * @param connectionFactory Name of the RedisConnectionFactory bean to use, where there are several. The only or primary one by default.
-     * @param prefix Prefix of all keys. Instances with the same one share their locks. "coordination:" and the name of the application by default.
-     * @param waitReplicas How many replicas have to know of a lease before it counts; 0 asks none.
+     * @param connectionFactory Name of the RedisConnectionFactory bean to use if there are several. Defaults to the
+     *     only or primary bean.
+     * @param prefix Prefix of all keys. Instances with the same prefix share their locks. Defaults to "coordination:"
+     *     followed by the application name.
+     * @param waitReplicas Number of replicas that must acknowledge a lease before it is granted; 0 does not wait for
+     *     replicas.
      */
     public record Redis(
             @Nullable String connectionFactory,
             @Nullable String prefix,
             @DefaultValue("0") int waitReplicas) {
 
-        /** As given, or after the name of the application. */
+        /** The configured prefix, or one derived from the application name. */
         String effectivePrefix(Environment environment) {
             return prefix != null
                     ? prefix
@@ -440,17 +472,20 @@ public record CoordinationProperties(
     }
 
     /**
-     * The STOMP broker of the application.
+     * Settings for the application's STOMP broker.
      *
-     * @param spanInstances Whether the simple broker of the application reaches the browsers of all instances.
+     * @param spanInstances Whether the application's simple broker reaches the browsers connected to any instance.
      */
     public record Websocket(@DefaultValue("false") boolean spanInstances) {}
 
-    /** When tables are created at start-up. A type of our own, as Spring Boot's is not there without JDBC. */
+    /**
+     * When to create the tables at startup. Spring Boot's equivalent type is not used, because it is unavailable
+     * without JDBC.
+     */
     public enum SchemaInitialization {
-        /** Always. The scripts leave an existing table alone. */
+        /** Always. The scripts leave existing tables unchanged. */
         ALWAYS,
-        /** If the database is embedded, such as H2 in memory. */
+        /** Only if the database is embedded, such as an in-memory H2 database. */
         EMBEDDED,
         /** Never: the application creates them, with the scripts in {@code io/coordination/jdbc} or its own. */
         NEVER

@@ -19,7 +19,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
-/** State managers, and the connections of all instances. */
+/** Auto-configuration for state managers and for the connection state shared by all instances. */
 @AutoConfiguration(after = {CoordinationAutoConfiguration.class, CoordinationMessagesAutoConfiguration.class})
 public final class CoordinationStateAutoConfiguration {
 
