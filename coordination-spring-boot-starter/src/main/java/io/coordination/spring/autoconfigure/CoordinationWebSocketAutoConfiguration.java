@@ -24,7 +24,10 @@ import org.springframework.messaging.simp.broker.SimpleBrokerMessageHandler;
 import org.springframework.messaging.simp.user.SimpUserRegistry;
 import org.springframework.web.socket.messaging.AbstractSubProtocolEvent;
 
-/** The simple broker of the application on all instances, with {@code coordination.websocket.span-instances}. */
+/**
+ * Auto-configuration that extends the application's simple broker across all instances. Enabled by
+ * {@code coordination.websocket.span-instances}.
+ */
 @AutoConfiguration(after = CoordinationAutoConfiguration.class)
 @ConditionalOnClass({SimpleBrokerMessageHandler.class, AbstractSubProtocolEvent.class})
 @ConditionalOnSetting(name = CoordinationWebSocketAutoConfiguration.PROPERTY)
@@ -47,7 +50,10 @@ public final class CoordinationWebSocketAutoConfiguration {
         };
     }
 
-    /** The start waits after messages have started: publishers of other instances wait for a linked instance that does not answer them. */
+    /**
+     * Waits for the subscriptions only after messaging has started, because publishers on other instances wait for a
+     * linked instance that does not respond.
+     */
     @Bean
     CoordinationLifecycle coordinationBrowserLifecycle(
             ObjectProvider<SpanningBroker> broker, ApplicationContext context) {
@@ -82,19 +88,19 @@ public final class CoordinationWebSocketAutoConfiguration {
             throw new InvalidConfigurationPropertyValueException(
                     PROPERTY,
                     true,
-                    "The application relays to an external broker, which reaches all instances already. Leave the property out, or replace enableStompBrokerRelay by enableSimpleBroker.");
+                    "The application relays to an external broker, which already reaches all" + " instances. Remove the property, or replace enableStompBrokerRelay with" + " enableSimpleBroker.");
         }
         if (!(users instanceof SpanningUserRegistry spanning)) {
             throw new InvalidConfigurationPropertyValueException(
                     PROPERTY,
                     true,
-                    "The bean userRegistry cannot be shared with other instances. Use Spring's own, and let no BeanPostProcessor depend on it.");
+                    "The userRegistry bean cannot be shared with other instances." + " Use Spring's default registry, and make sure that no BeanPostProcessor depends" + " on it.");
         }
         Channel channel = channels.getIfUnique();
         if (channel == null) {
             LoggerFactory.getLogger("io.coordination.websocket")
                     .warn(
-                            "Frames reach only the browsers of this instance, as it has no links. Set coordination.store=jdbc or redis, or list coordination.peers.members.");
+                            "Frames reach only the browsers connected to this instance, because it has" + " no links. Set coordination.store=jdbc or redis, or list the instances in" + " coordination.peers.members.");
             return null;
         }
         SpanningBroker broker = new SpanningBroker(simple, spanning, channel);

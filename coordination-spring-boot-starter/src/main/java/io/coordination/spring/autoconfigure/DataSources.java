@@ -27,12 +27,12 @@ import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Chooses the databases for the tables of coordination. {@code coordination.jdbc.data-source} may name one for locks. Then the application still has its data, and its
- * transactions, in its own.
+ * Selects the databases that hold the coordination tables. {@code coordination.jdbc.data-source} may name a separate
+ * data source for locks. The application's data and transactions then remain in its own data source.
  */
 final class DataSources {
 
-    /** How long the database may take to answer. */
+    /** The maximum time to wait for a response from the database. */
     static final Duration PATIENCE = Duration.ofSeconds(5);
 
     static final String LOCK_TABLE_BEAN = "coordinationLockTableInitializer";
@@ -42,7 +42,7 @@ final class DataSources {
 
     final Jdbc jdbc;
 
-    /** The owner of the rows in tables that several applications use. */
+    /** The application that owns the rows in tables shared by several applications. */
     final String application;
 
     private final ListableBeanFactory beans;
@@ -59,7 +59,10 @@ final class DataSources {
         this.besideR2dbc = SingletonSupplier.of(() -> R2dbcDatabase.dataSource(beans, environment));
     }
 
-    /** The one that the property names, or the only one. An application without any has R2DBC, and gets one that is no bean. */
+    /**
+     * Returns the data source named by the property, or else the unique one. An application without a data source uses
+     * R2DBC, and gets a data source that is not a bean.
+     */
     DataSource named() {
         if (jdbc.dataSource() == null
                 && BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, DataSource.class).length == 0) {
@@ -68,7 +71,7 @@ final class DataSources {
         return NamedBean.of(DataSource.class, PROPERTY, jdbc.dataSource(), beans);
     }
 
-    /** Whether the named one is there beside the application's own. */
+    /** Returns whether the named data source is separate from the application's own. */
     boolean isSetAsideForLocks() {
         return own() != null;
     }
@@ -77,7 +80,10 @@ final class DataSources {
         return new LockTable(jdbc.lockTable(), application);
     }
 
-    /** Creates a table. If the database cannot keep the locks of this application, it refuses before that. */
+    /**
+     * Returns an initializer for a table. It fails before creating the table if the application stores locks with JDBC
+     * and the database does not support them.
+     */
     TableInitializer initializer(Table table, DataSource dataSource) {
         return new TableInitializer(table, jdbc, dataSource, () -> {
             if (beans.containsBeanDefinition("coordinationJdbcLeaseStore")) {
@@ -90,7 +96,7 @@ final class DataSources {
         return lockTableInitializer.obtain();
     }
 
-    /** Creates the table of locks, unless a bean has done so. */
+    /** Creates the lock table, unless an initializer bean is responsible for it. */
     void createLocks() {
         if (!beans.containsBean(LOCK_TABLE_BEAN)) {
             run(lockTableInitializer(), jdbc.lockTable());
@@ -108,17 +114,17 @@ final class DataSources {
             throw new InvalidConfigurationPropertyValueException(
                     "coordination.store", "jdbc", String.valueOf(unsupported.getMessage()));
         } catch (SQLException silent) {
-            throw new CannotGetJdbcConnectionException("The database of the locks does not answer", silent);
+            throw new CannotGetJdbcConnectionException("The lock database does not respond", silent);
         }
     }
 
-    /** The one in which the transactions of the application begin. */
+    /** Returns the data source on which the application's transactions run. */
     DataSource ofApplication() {
         DataSource own = own();
         return own == null ? named() : own;
     }
 
-    /** All in which transactions may need the table. It is created where it is missing. */
+    /** Returns all data sources whose transactions may need the table, and creates the table where it is missing. */
     List<DataSource> ofTransactions(Table table) {
         DataSource own = own();
         if (own == null) {
@@ -129,8 +135,10 @@ final class DataSources {
     }
 
     /**
-     * The application's own, so that states change in its transactions. But all instances have to find a state in the same place: if the named one has the table, from
-     * the time when states were there, they stay there. An empty table does not take them from the application's own.
+     * Returns the data source for shared states. This is normally the application's own, so that states change within
+     * its transactions. However, all instances must find a state in the same place, so states stay in the named data
+     * source if it already has the table from earlier use. The exception is an empty table there while the
+     * application's own data source contains states.
      */
     DataSource ofStates() {
         DataSource named = named();
@@ -143,9 +151,10 @@ final class DataSources {
     }
 
     /**
-     * {@return the database that has the table of shared states already; null if there is none} For applications whose locks are in Redis.
+     * {@return the data source that already has the shared state table, or {@code null} if there is none} Used by
+     * applications that store their locks in Redis.
      *
-     * @throws DataAccessException if a database does not answer
+     * @throws DataAccessException if a database does not respond
      */
     @Nullable
     DataSource withStates() {
@@ -162,18 +171,21 @@ final class DataSources {
         return new JdbcStateStore(dataSource, new StateTable(jdbc.stateTable(), application));
     }
 
-    /** Creates the table in the named one, if it is missing. */
+    /** Creates the mailbox table in the named data source if it is missing. */
     void createMailbox() {
         create(Table.MAILBOX, named());
     }
 
-    /** The application's own, if that is another one than the named one. */
+    /** Returns the application's own data source if it differs from the named one, otherwise null. */
     private @Nullable DataSource own() {
         DataSource own = beans.getBeanProvider(DataSource.class).getIfUnique();
         return own == named() ? null : own;
     }
 
-    /** The application may be allowed to create tables in the named database only, and may need none here. */
+    /**
+     * Creates a table, and only logs a failure: the application may be allowed to create tables only in the named
+     * database, and may not need any here.
+     */
     private void create(Table table, DataSource own) {
         try {
             run(initializer(table, own), table.name(jdbc));
@@ -181,25 +193,26 @@ final class DataSources {
             throw unsupported;
         } catch (RuntimeException e) {
             if (table == Table.MAILBOX) {
-                log.debug("The table of the mailbox could not be created. The mailbox warns when it is needed.", e);
+                log.debug("The mailbox table could not be created. The mailbox logs a warning if it needs the" + " table.", e);
                 return;
             }
             log.warn(
-                    "A table could not be created in the DataSource of the application, beside the one that coordination.jdbc.data-source"
-                            + " names. The exception names its script. Run that if transactions there use the fencing guard, exactly-once messages"
-                            + " or shared states.",
+                    "A table could not be created in the application's DataSource, which differs from" + " the one named by coordination.jdbc.data-source." + " The exception names the schema script. Run that script if transactions on this" + " DataSource use the fencing guard, exactly-once messages or shared states.",
                     e);
         }
     }
 
-    /** Creates the tables of durable operations. Returns whether they may still be missing, as the database did not answer. */
+    /**
+     * Creates the tables of durable operations. Returns whether they may still be missing because the database did not
+     * respond.
+     */
     boolean createJournal(String name) {
         TableInitializer initializer = new TableInitializer(Table.OPERATION, name, jdbc, ofApplication(), () -> {});
         run(initializer, name);
         return initializer.isLate();
     }
 
-    /** Creates the table of scheduled jobs, beside that of the locks. */
+    /** Creates the table of scheduled jobs in the same database as the lock table. */
     TableInitializer createJobs() {
         TableInitializer initializer = new TableInitializer(Table.JOB, jdbc, named(), () -> {});
         run(initializer, jdbc.jobTable());
@@ -208,18 +221,21 @@ final class DataSources {
 
     private void run(TableInitializer initializer, String table) {
         if (beans instanceof DefaultSingletonBeanRegistry registry) {
-            // It is no bean, and may wait for the database until the application ends
+            // The initializer is not a bean, and may keep waiting for the database until the application shuts down
             registry.registerDisposableBean("own " + table, initializer);
         }
         boolean unused = initializer.initializeDatabase();
     }
 
-    /** True also if the database does not answer: a state that is looked for in the wrong place would begin anew. */
+    /**
+     * Also returns true if the database does not respond, because a state that is looked up in the wrong database would
+     * start over.
+     */
     private boolean mayHaveStates(DataSource dataSource) {
         try {
             return hasStates(dataSource);
         } catch (DataAccessException silent) {
-            log.warn("The database that may have the table {} does not answer.", jdbc.stateTable(), silent);
+            log.warn("The database that may contain the table {} does not respond.", jdbc.stateTable(), silent);
             return true;
         }
     }
@@ -230,7 +246,7 @@ final class DataSources {
             isNamedEmpty = StateRows.in(named, jdbc.stateTable()) == StateRows.EMPTY_TABLE;
             return isNamedEmpty && StateRows.in(own, jdbc.stateTable()) == StateRows.PRESENT;
         } catch (DataAccessException silent) {
-            log.debug("A database does not say whether it has shared states", silent);
+            log.debug("Could not determine whether a database contains shared states", silent);
             return isNamedEmpty;
         }
     }
@@ -240,9 +256,11 @@ final class DataSources {
     }
 
     /**
-     * {@return whether the named one may be PostgreSQL: by its address, or else by a connection; true if the database does not answer}
+     * {@return whether the named data source may be PostgreSQL, judging by its URL or else by a connection; true if the
+     * database does not respond}
      *
-     * @throws InvalidConfigurationPropertyValueException if the data source gives no connection to this thread, which has no tenant and no user
+     * @throws InvalidConfigurationPropertyValueException if the data source provides no connection to this thread,
+     *     which has no tenant or user
      */
     boolean mayBePostgres() {
         DataSource dataSource = named();
@@ -258,9 +276,7 @@ final class DataSources {
             throw new InvalidConfigurationPropertyValueException(
                     PROPERTY,
                     jdbc.dataSource(),
-                    "This DataSource gives no connection at the start: " + refused.getMessage()
-                            + ". If it chooses a database by tenant or user, name a DataSource with one database here: all instances"
-                            + " share its locks.");
+                    "This DataSource provides no connection at startup: " + refused.getMessage() + ". If it selects a database by tenant or user, name a DataSource for a single" + " database here, so that all instances share its locks.");
         }
     }
 }

@@ -14,7 +14,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 
-/** The endpoint for dead letters, if access to it is enabled. */
+/** Auto-configuration for the dead letter endpoint. Applies if access to the endpoint is enabled. */
 @AutoConfiguration(after = CoordinationMessagesAutoConfiguration.class)
 @ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class})
 @ConditionalOnBean(KeptDeadLetters.class)

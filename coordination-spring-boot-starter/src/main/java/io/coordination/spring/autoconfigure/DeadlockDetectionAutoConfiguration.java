@@ -15,10 +15,13 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
-/** Breaks deadlocks between linked instances. The lock manager itself breaks those within one instance. */
+/**
+ * Auto-configuration that breaks deadlocks between linked instances. The lock manager itself breaks deadlocks within
+ * one instance.
+ */
 @AutoConfiguration(after = CoordinationAutoConfiguration.class)
 @ConditionalOnSingleCandidate(Channel.class)
-// With a manager of the application, it is not known whether the linked instances share its store
+// With a user-defined lock manager, it is unknown whether the linked instances share its store
 @ConditionalOnBean(name = "coordinationLockManager")
 public final class DeadlockDetectionAutoConfiguration {
 
@@ -30,11 +33,11 @@ public final class DeadlockDetectionAutoConfiguration {
             CoordinationNode node,
             Channel channel,
             OwnProcess own) {
-        // An aspect of the application may have put a proxy around the manager
+        // An application aspect may have wrapped the manager in a proxy
         DistributedLockManager built =
                 AopProxyUtils.getSingletonTarget(locks) instanceof DistributedLockManager target ? target : locks;
         LongWaits waits = LockManagerBuilder.longWaitsOf(built).orElse(null);
-        // With the local store, equal resources of two instances are different locks
+        // With the local store, the same resource on two instances refers to two different locks
         return waits == null || node.store().equals("local")
                 ? null
                 : DeadlockDetector.start(own.id(), waits, channel, own.time(), own.scheduler());

@@ -9,13 +9,13 @@ import org.springframework.util.unit.DataSize;
 /**
  * The properties under {@code coordination.operations.durable}.
  *
- * @param lease Time after which the durable operations of a silent instance are undone by another one.
- * @param retention How long the result of a durable operation with an id is kept for further calls with that id.
- * @param maximumSize Maximum size of the arguments of a durable operation as JSON, and of its result. At most 1MB.
- * @param recoveryConcurrency Number of operations that an instance undoes from the journal at a time.
- * @param retryBackoff Pause before a failed rollback of a durable operation is tried again, doubled before each further try.
- * @param maximumRetryBackoff Longest pause between two tries of such a rollback.
- * @param table Table of the journal, in the database of the application. The names of three further tables begin with it.
+ * @param lease Time after which the durable operations of an unresponsive instance are rolled back by another instance.
+ * @param retention How long the result of a durable operation with an id is retained for later calls with that id.
+ * @param maximumSize Maximum JSON size of a durable operation's arguments, and of its result. At most 1MB.
+ * @param recoveryConcurrency Number of operations from the journal that an instance rolls back concurrently.
+ * @param retryBackoff Delay before a failed rollback of a durable operation is retried, doubled for each further retry.
+ * @param maximumRetryBackoff Maximum delay between two attempts of such a rollback.
+ * @param table Name of the journal table in the application's database. It is also the prefix of three more tables.
  */
 public record DurableOperationProperties(
         @DefaultValue("10s") Duration lease,

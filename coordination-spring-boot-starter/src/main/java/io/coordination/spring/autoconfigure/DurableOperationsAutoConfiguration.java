@@ -40,7 +40,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Durable operations. An application that has none gets no table, connection or thread from it. */
+/**
+ * Auto-configuration for durable operations. It creates no table, connection or thread unless the application has such
+ * operations.
+ */
 @AutoConfiguration(
         afterName = {
             BootNames.DATA_SOURCE_3, BootNames.DATA_SOURCE_4,
@@ -51,7 +54,7 @@ public final class DurableOperationsAutoConfiguration {
 
     private static final Logger log = LoggerFactory.getLogger(DurableOperationsAutoConfiguration.class);
 
-    /** The lock manager needs this bean, so it looks up all others when they are first needed. */
+    /** The lock manager depends on this bean, so this bean resolves its own dependencies lazily. */
     @Bean
     @ConditionalOnMissingBean
     DurableOperations coordinationDurableOperations(
@@ -67,13 +70,10 @@ public final class DurableOperationsAutoConfiguration {
                 properties.operations().durable().settings(),
                 required(
                         journal,
-                        "The application must have a database for the journal of durable operations. Add spring-boot-starter-jdbc and set"
-                                + " spring.datasource.url. Of several DataSource beans, mark one as @Primary."
-                                + MissingDataSourceAnalyzer.WITH_R2DBC),
+                        "The application must have a database for the journal of durable operations." + " Add spring-boot-starter-jdbc and set spring.datasource.url." + " If there are several DataSource beans, mark one as @Primary." + MissingDataSourceAnalyzer.WITH_R2DBC),
                 required(
                         codec,
-                        "The application must have Jackson for the arguments of durable operations. "
-                                + JsonLibrary.HOW_TO_ADD),
+                        "The application must have Jackson to serialize the arguments of durable" + " operations. " + JsonLibrary.HOW_TO_ADD),
                 SingletonSupplier.of(executor::getObject)::obtain,
                 SingletonSupplier.of(locks::getObject)::obtain,
                 SingletonSupplier.of(() -> observers.orderedStream().toList())::obtain,
@@ -145,7 +145,7 @@ public final class DurableOperationsAutoConfiguration {
                         String.valueOf(unusable.getMessage()));
             } catch (DataAccessException silent) {
                 log.warn(
-                        "The database does not answer. Durable operations cannot begin until it does: {}",
+                        "The database does not respond. Durable operations cannot begin until it does:" + " {}",
                         silent.toString());
             }
             return journal;

@@ -36,7 +36,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.util.function.SingletonSupplier;
 
-/** The log of durable topics, beside the outbox in the application's database. */
+/**
+ * Auto-configuration for the log of durable topics, which is stored next to the outbox in the application's database.
+ */
 @AutoConfiguration(after = JdbcOutboxAutoConfiguration.class)
 @ConditionalOnClass({
     DataSource.class,
@@ -52,7 +54,7 @@ public final class DurableTopicsAutoConfiguration {
 
     private static final Logger log = LoggerFactory.getLogger(DurableTopicsAutoConfiguration.class);
 
-    /** A pause waits no longer for running listeners and the database. */
+    /** The maximum time that pausing waits for running listeners and the database. */
     private static final long PAUSE_TIMEOUT_SECONDS = 3;
 
     @Bean(destroyMethod = "close")
@@ -92,7 +94,10 @@ public final class DurableTopicsAutoConfiguration {
         return new DurableTopics(messages.durableTopics(), outbox, context, channel.getIfUnique());
     }
 
-    /** Spring pauses the cached contexts of other tests. Their listeners must not take the messages of the running one. */
+    /**
+     * Spring pauses the cached contexts of other tests. Their listeners must not consume the messages of the running
+     * test.
+     */
     @Bean
     CoordinationLifecycle coordinationDurableTopicsLifecycle(DurableTopics topics, ApplicationContext context) {
         return new CoordinationLifecycle(Phases.MESSAGES, context)
@@ -111,7 +116,7 @@ public final class DurableTopicsAutoConfiguration {
     private static Optional<String> tableProblem(JdbcDurableStore tables, @Nullable TableInitializerBean creation) {
         if (creation != null && creation.initializer().isWaiting()) {
             throw new CannotGetJdbcConnectionException(
-                    "The tables of durable topics are created as soon as the database answers.");
+                    "The tables of durable topics will be created as soon as the database responds.");
         }
         Optional<String> problem = tables.problem();
         problem.ifPresent(reason -> log.warn(

@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The properties under {@code coordination.election}.
  *
- * @param groups Groups of which one instance at a time is the leader, by their names; the same on all instances.
+ * @param groups Election groups by name, each with one leader at a time. Must be the same on all instances.
  */
 public record ElectionProperties(@DefaultValue Map<String, Group> groups) {
 
@@ -22,11 +22,12 @@ public record ElectionProperties(@DefaultValue Map<String, Group> groups) {
      * How this instance takes part in the elections of one group.
      *
      * @param priority Priority of this instance, from -1000 to 1000; the highest wins.
-     * @param mayLead Whether this instance can be elected. If not, it only knows who leads.
-     * @param prefer Whether a leader stays until it ends, or hands over to an instance with a higher priority.
-     * @param window How long candidates have to answer; an election is over sooner if all have.
-     * @param lease How long leadership outlives a leader that has died; the same on all instances.
-     * @param stopWithin How long a leader that steps down waits for its work to end before it releases the lease anyway.
+     * @param mayLead Whether this instance can be elected. If not, it only tracks the current leader.
+     * @param prefer Whether a leader stays until it shuts down, or hands over to an instance with a higher priority.
+     * @param window How long candidates have to respond. An election ends sooner if all of them have responded.
+     * @param lease How long leadership outlives a leader that has died. Must be the same on all instances.
+     * @param stopWithin How long a leader that steps down waits for its work to stop before it releases the lease
+     *     anyway.
      */
     @ConfigurationPropertiesSource
     public record Group(
@@ -38,14 +39,14 @@ public record ElectionProperties(@DefaultValue Map<String, Group> groups) {
             @DefaultValue("30s") Duration stopWithin) {
 
         /**
-         * Refuses a group that has a value in place of properties.
+         * Rejects a group that is configured with a plain value instead of nested properties.
          *
-         * @param text what stands there
-         * @return never
+         * @param text the configured value
+         * @return never returns normally
          */
         public static Group valueOf(String text) {
             throw new IllegalArgumentException(
-                    "A group has at least one property of its own, such as priority: 0, but was \"" + text + "\".");
+                    "A group must have at least one nested property, such as priority: 0, but was \"" + text + "\".");
         }
 
         GroupSettings settings() {

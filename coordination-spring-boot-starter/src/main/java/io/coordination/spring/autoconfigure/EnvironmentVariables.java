@@ -25,8 +25,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * Lets environment variables reach named locks, topics, groups and members. Spring Boot alone reads {@code SEND_INVOICES_LEASE} as the property {@code
- * invoices.lease} of the lock {@code send}. The environment of the application stays as it is.
+ * Binds environment variables to named locks, topics, groups and members. On its own, Spring Boot reads
+ * {@code SEND_INVOICES_LEASE} as the property {@code invoices.lease} of the lock {@code send}. The application's
+ * environment is not modified.
  */
 final class EnvironmentVariables {
 
@@ -34,10 +35,13 @@ final class EnvironmentVariables {
     private final Map<ConfigurationPropertyName, String> problems = new LinkedHashMap<>();
     private final Map<NamedSection, Map<String, Variable>> onlyInVariables = new EnumMap<>(NamedSection.class);
 
-    /** The properties under {@code coordination} whose names are spelt out, as in a file. */
+    /** The properties under {@code coordination} whose names are written out as in a configuration file. */
     private final List<ConfigurationProperty> spelt = new ArrayList<>();
 
-    /** A variable that names an entry, and the property of that entry unless the entry is a value. */
+    /**
+     * A variable, the words of the entry that it names, and the property of that entry (null if the entry is a plain
+     * value).
+     */
     private record Parsed(
             ConfigurationProperty variable,
             List<String> words,
@@ -61,17 +65,17 @@ final class EnvironmentVariables {
         return new EnvironmentVariables(ConfigurationPropertySources.get(environment));
     }
 
-    /** All sources in their order, with the variables under the names that a file would use. */
+    /** Returns all sources in order, with the variables under the names that a configuration file would use. */
     List<ConfigurationPropertySource> sources() {
         return sources;
     }
 
-    /** By property, the variables that reach no entry. */
+    /** Returns the error messages for variables that match no entry, by property name. */
     Map<ConfigurationPropertyName, String> problems() {
         return problems;
     }
 
-    /** The entries of all sources, such as {@code coordination.locks.names.seat}. */
+    /** Returns the entries of all sources, such as {@code coordination.locks.names.seat}. */
     List<ConfigurationPropertyName> entries(NamedSection section) {
         return sources.stream()
                 .flatMap(source -> under(section.prefix(), source))
@@ -94,8 +98,8 @@ final class EnvironmentVariables {
                     .filter(variable -> !isSpelt(variable))
                     .map(variable -> parse(section, variable))
                     .filter(Objects::nonNull)
-                    // The first variable of an entry decides its key, and releases 0.1 and 0.2 read only those of one
-                    // word
+                    // The first variable of an entry determines its key, and releases 0.1 and 0.2 read only single-word
+                    // names
                     .sorted(Comparator.comparing((Parsed each) -> each.words().size())
                             .thenComparing(each -> nameOf(each.variable())))
                     .forEach(parsed -> add(section, parsed, added));
@@ -149,11 +153,14 @@ final class EnvironmentVariables {
     private void add(ConfigurationProperty variable, Map<ConfigurationPropertyName, ConfigurationProperty> added) {
         ConfigurationProperty other = added.putIfAbsent(variable.getName(), variable);
         if (other != null && !other.getValue().equals(variable.getValue())) {
-            refuse(variable, "has another value than " + nameOf(other) + ". Remove one of them.");
+            refuse(variable, "conflicts with the value of " + nameOf(other) + ". Remove one of them.");
         }
     }
 
-    /** The entry that is spelt out elsewhere, or else a new one. Null if the variable fits several. */
+    /**
+     * Returns the entry that is written out elsewhere, or else a new entry. Returns null if the variable matches
+     * several entries.
+     */
     private @Nullable ConfigurationPropertyName entry(NamedSection section, Parsed parsed) {
         String key = String.join(section.separator(), parsed.words()).toLowerCase(Locale.ROOT);
         Variable variable = new Variable(nameOf(parsed.variable()), key);
@@ -171,17 +178,16 @@ final class EnvironmentVariables {
         }
         refuse(
                 parsed.variable(),
-                "fits several names: " + fitting
-                        + ". Refer to a variable in the entry that you mean, such as ${MY_VARIABLE}.");
+                "matches several names: " + fitting + ". Reference a variable from the intended entry instead, such as ${MY_VARIABLE}.");
         return null;
     }
 
-    /** The members 10.0.1.11 and 10.0.11.1 have the same digits. */
+    /** Keeps the separators of member keys, because 10.0.1.11 and 10.0.11.1 have the same digits. */
     private static String identity(NamedSection section, String key) {
         return section.hasProperties() ? VariableNames.letters(key) : key;
     }
 
-    /** By key. */
+    /** Returns the entries that are written out, by key. */
     private Map<String, ConfigurationPropertyName> speltEntries(NamedSection section) {
         ConfigurationPropertyName prefix = section.prefix();
         int position = prefix.getNumberOfElements();
@@ -194,7 +200,7 @@ final class EnvironmentVariables {
         return entries;
     }
 
-    /** A variable that a placeholder reads may have any name. */
+    /** Records a problem, unless a placeholder references the variable, in which case it may have any name. */
     private void refuse(ConfigurationProperty variable, String reason) {
         String name = nameOf(variable);
         if (spelt.stream().noneMatch(each -> each.getValue().toString().contains("${" + name))) {

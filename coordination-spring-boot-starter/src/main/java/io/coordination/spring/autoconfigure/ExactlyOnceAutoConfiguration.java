@@ -19,7 +19,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The warnings about {@code exactlyOnce} listeners, and the cleanup of their inbox. Both also apply if the application defines its own {@link JdbcInbox}. */
+/**
+ * Auto-configuration for the warnings about {@code exactlyOnce} listeners, and for the cleanup of their inbox. Both
+ * also apply if the application defines its own {@link JdbcInbox}.
+ */
 @AutoConfiguration(after = {CoordinationMessagesAutoConfiguration.class, JdbcInboxAutoConfiguration.class})
 @ConditionalOnClass({JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class})
 @ConditionalOnBean({Inbox.class, MessageSubscribers.class})
@@ -46,7 +49,7 @@ public final class ExactlyOnceAutoConfiguration {
                 own.scheduler());
     }
 
-    /** Starts after the messages: then all listeners are known, and this instance has joined the others. */
+    /** Starts after messaging, when all listeners are known and this instance has joined the others. */
     @Bean
     CoordinationLifecycle coordinationExactlyOnceLifecycle(
             MessageSubscribers subscribers,
@@ -66,7 +69,7 @@ public final class ExactlyOnceAutoConfiguration {
         });
     }
 
-    /** Ends after the messages, as listeners use the inbox until then. */
+    /** Stops after messaging, because listeners use the inbox until then. */
     @Bean
     CoordinationLifecycle coordinationInboxSweeperLifecycle(InboxSweeper sweeper, ApplicationContext context) {
         return new CoordinationLifecycle(Phases.MESSAGES - 1, context).onClose(sweeper::close);

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns of listeners that run once for each node id, if the application has or will have several node ids. Each listener has its own logger, so that users can turn
- * off the warning for a listener that is meant so.
+ * Warns about listeners that run once per node id if the application has, or will have, several node ids. Each listener
+ * has its own logger, so that users can turn off the warning where this behavior is intended.
  *
- * @param members the other instances that are known at the start
- * @param isEmbedded whether the database ends with this process
+ * @param members the other instances that are known at startup
+ * @param isEmbedded whether the database is embedded, and so ends with this process
  */
 record ExactlyOnceWarnings(CoordinationProperties properties, List<Member> members, BooleanSupplier isEmbedded) {
 
@@ -27,9 +27,7 @@ record ExactlyOnceWarnings(CoordinationProperties properties, List<Member> membe
             String logger = LOGGER + listener.name();
             LoggerFactory.getLogger(logger)
                     .warn(
-                            "The listener \"{}\" has exactlyOnce, which means once for each node id. {} To handle each message once in the"
-                                    + " whole application, use @CausalListener(oncePerApplication = true) instead{}. If every instance must handle"
-                                    + " each message, give each a stable coordination.node-id, and turn this warning off with logging.level.{}=error.",
+                            "The listener \"{}\" has exactlyOnce, which means once for each node id." + " {} To handle each message once in the whole application, use" + " @CausalListener(oncePerApplication = true) instead{}." + " If every instance must handle each message, give each instance a stable" + " coordination.node-id, and turn this warning off with" + " logging.level.{}=error.",
                             listener.name(),
                             reason,
                             isDurable
@@ -45,7 +43,7 @@ record ExactlyOnceWarnings(CoordinationProperties properties, List<Member> membe
         }
         boolean reachesOthers = properties.effectiveStore() != Store.LOCAL || (isDurable && !isEmbedded.getAsBoolean());
         return properties.nodeId() == null && reachesOthers
-                ? "The node id is the host name, so a further copy, or a replacement with another host name, handles messages again."
+                ? "The node id is the host name, so an additional instance, or a replacement with a" + " different host name, handles messages again."
                 : null;
     }
 }

@@ -16,12 +16,12 @@ final class HikariPools {
 
     private HikariPools() {}
 
-    /** Whether a connection is available at once; true if unknown. */
+    /** Returns whether a connection is available without waiting, or true if that is unknown. */
     static boolean hasConnections(DataSource dataSource) {
         return !IS_THERE || Pool.hasConnections(dataSource);
     }
 
-    /** A class of its own, as HikariCP is optional. */
+    /** A separate class because HikariCP is optional. */
     private static final class Pool {
 
         static boolean hasConnections(DataSource dataSource) {

@@ -19,18 +19,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The node ids of copies on this machine: the host name, and then the same with ".2", ".3". A copy holds its number as a lock on a temporary
- * file. Unlike a registration, that lock needs no store, lasts while a context is paused, and ends as soon as its process is killed. Release 0.2
- * knows only this lock.
+ * The node ids of the instances on this machine: the host name, followed by the host name with the suffixes ".2", ".3"
+ * and so on. An instance holds its number as a lock on a temporary file. Unlike a registration, this lock needs no
+ * store, lasts while a context is paused, and is released as soon as its process is killed. Release 0.2 uses only this
+ * lock.
  */
 record HostNames(String host, String cluster) {
     private static final Logger log = LoggerFactory.getLogger(HostNames.class);
     private static final int MOST = 1_024;
 
-    /** Never closed: closing any channel of a file releases all locks of this process on it. */
+    /** Never closed, because closing any channel of a file releases all of this process's locks on that file. */
     private static final Map<Path, FileChannel> FILES = new HashMap<>();
 
-    /** Takes the lowest name that no copy on this machine has, and that is accepted. The predicate runs while the name is locked. */
+    /**
+     * Acquires the lowest name that no instance on this machine holds and that the predicate accepts. The predicate
+     * runs while the name is locked.
+     */
     NodeName takeLowest(Predicate<String> accepts) {
         for (int number = 1; number <= MOST; number++) {
             NodeName name = tryTake(number);
@@ -50,7 +54,7 @@ record HostNames(String host, String cluster) {
         return numbered(1);
     }
 
-    /** Whether this is one of the names, and no copy on this machine has it. */
+    /** Returns whether the node id is derived from this host name and no instance on this machine holds it. */
     boolean isFree(String nodeId) {
         Matcher name = Pattern.compile(Pattern.quote(host) + "(?:\\.([1-9][0-9]{0,8}))?")
                 .matcher(nodeId);
@@ -62,12 +66,12 @@ record HostNames(String host, String cluster) {
         }
     }
 
-    /** Whether the host name says nothing about the machine, as on serverless platforms. */
+    /** Returns whether the host name fails to identify the machine, as on serverless platforms. */
     boolean isLocalhost() {
         return host.toLowerCase(Locale.ROOT).matches("localhost(\\.localdomain)?");
     }
 
-    /** Returns a name without its lock. */
+    /** Returns the name for a number without locking it. */
     NodeName numbered(int number) {
         return new NodeName(number == 1 ? host : host + "." + number, null);
     }
@@ -79,7 +83,7 @@ record HostNames(String host, String cluster) {
         } catch (OverlappingFileLockException heldInThisJvm) {
             return null;
         } catch (IOException readOnly) {
-            log.debug("Copies on this machine cannot lock their numbers, so only the store keeps them apart", readOnly);
+            log.debug("Instances on this machine cannot lock their numbers, so only the store keeps their node" + " ids distinct", readOnly);
             return numbered(number);
         }
     }

@@ -21,15 +21,15 @@ import org.slf4j.Logger;
 import org.slf4j.event.Level;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Calls each {@link InboxCleanup} when it is due. Every instance does so, also one without listeners. */
+/** Runs each {@link InboxCleanup} when it is due. Every instance runs a sweeper, even if it has no listeners. */
 final class InboxSweeper {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.causal");
 
-    /** A process that is killed so soon after the first use of a row leaves that row for good. */
+    /** If a process is killed within this interval after it first used a row, that row is never deleted. */
     private static final long RECORD_INTERVAL = Duration.ofSeconds(5).toNanos();
 
-    /** After an outage of all instances, the others have so long to come back and keep their rows. */
+    /** After an outage of all instances, this delay gives the other instances time to restart and renew their rows. */
     private static final long FIRST_SWEEP = Duration.ofMinutes(5).toNanos();
 
     private static final long HOUR = Duration.ofHours(1).toNanos();
@@ -45,7 +45,11 @@ final class InboxSweeper {
     private volatile boolean hasKeptOwnRows;
     private volatile long sweepAt;
 
-    /** @param cleanups called once, and late: an application without listeners may create its inbox lazily */
+    /**
+     * Creates a sweeper.
+     *
+     * @param cleanups called once, on first use, because an application without listeners may create its inbox lazily
+     */
     InboxSweeper(
             Supplier<List<InboxCleanup>> cleanups,
             Supplier<@Nullable Outbox> outbox,
@@ -60,14 +64,18 @@ final class InboxSweeper {
         });
     }
 
-    /** @param listeners how many listeners of this instance use an inbox */
+    /**
+     * Starts the sweeper.
+     *
+     * @param listeners the number of listeners on this instance that use an inbox
+     */
     void start(int listeners) {
         hasListeners = listeners > 0;
         sweepAt = time.nanos() + FIRST_SWEEP;
         alarm.ringNoLaterThan(hasListeners ? time.nanos() : sweepAt);
     }
 
-    /** Records the rows that were first used just now. It does not wait long for a database that is away. */
+    /** Records any newly used rows. Waits only briefly if the database is unavailable. */
     CompletionStage<@Nullable Void> close() {
         alarm.close();
         return hasListeners
@@ -93,7 +101,7 @@ final class InboxSweeper {
             cleanups.obtain().forEach(step);
             return true;
         } catch (RuntimeException failure) {
-            log.atLevel(ofFailure).log("The cleanup of the inbox failed, and is tried again: {}", failure.toString());
+            log.atLevel(ofFailure).log("The inbox cleanup failed and will be retried: {}", failure.toString());
             return false;
         }
     }

@@ -16,8 +16,8 @@ import org.springframework.util.ClassUtils;
 /**
  * The address of a database for which the application has no DataSource.
  *
- * @param properties for the driver
- * @param driverClass null if the URL tells it
+ * @param properties the driver properties
+ * @param driverClass the driver class name, or null to derive it from the URL
  */
 record JdbcAddress(
         String url,
@@ -34,12 +34,12 @@ record JdbcAddress(
             "jdbc:mysql:", new KnownDriver("com.mysql.cj.jdbc.Driver", "com.mysql:mysql-connector-j"),
             "jdbc:h2:", new KnownDriver("org.h2.Driver", "com.h2database:h2"));
 
-    /** Stops the start. It quotes no address, as that may contain a password. */
+    /** Returns an exception that fails startup. It does not include the URL, which may contain a password. */
     static InvalidConfigurationPropertyValueException refusal(String reason) {
         return new InvalidConfigurationPropertyValueException("coordination.store", "jdbc", reason);
     }
 
-    /** A data source without a pool: the locks keep their few connections themselves. */
+    /** Returns an unpooled data source, because the lock store manages its few connections itself. */
     DataSource dataSource() {
         Properties all = new Properties();
         all.putAll(NetworkTimeout.ofLogin(url));
@@ -52,7 +52,7 @@ record JdbcAddress(
 
     private Driver driver() {
         if (driverClass != null) {
-            return load(new KnownDriver(driverClass, "that has " + driverClass));
+            return load(new KnownDriver(driverClass, "that contains " + driverClass));
         }
         for (Map.Entry<String, KnownDriver> known : DRIVERS.entrySet()) {
             if (url.startsWith(known.getKey())) {
@@ -69,8 +69,7 @@ record JdbcAddress(
 
     private static Driver load(KnownDriver driver) {
         if (!ClassUtils.isPresent(driver.className(), null)) {
-            throw refusal("Locks use JDBC beside R2DBC, and the JDBC driver is missing. Add the dependency "
-                    + driver.dependency() + ".");
+            throw refusal("Locks use JDBC alongside R2DBC, but the JDBC driver is missing. Add the dependency " + driver.dependency() + ".");
         }
         return BeanUtils.instantiateClass(ClassUtils.resolveClassName(driver.className(), null), Driver.class);
     }

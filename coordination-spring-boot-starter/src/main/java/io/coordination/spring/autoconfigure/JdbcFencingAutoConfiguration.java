@@ -21,7 +21,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** The fencing guard for data in a database, and the listener for the ends of transactions. */
+/** Auto-configuration for the JDBC fencing guard, and for the listener that tracks completed transactions. */
 @AutoConfiguration(afterName = {BootNames.DATA_SOURCE_3, BootNames.DATA_SOURCE_4})
 @ConditionalOnClass({
     DataSource.class,

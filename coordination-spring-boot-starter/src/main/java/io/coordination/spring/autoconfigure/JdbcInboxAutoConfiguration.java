@@ -17,7 +17,10 @@ import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 
-/** The inbox in a database, for messages that are handled once for each node id, also across restarts. */
+/**
+ * Auto-configuration for the JDBC inbox, which ensures that messages are handled once per node id, even across
+ * restarts.
+ */
 @AutoConfiguration(
         afterName = {
             BootNames.DATA_SOURCE_3, BootNames.DATA_SOURCE_4,

@@ -42,7 +42,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Locks and the registration of copies in a database, with {@code coordination.store=jdbc}. */
+/** Auto-configuration for locks and instance registration in a database. Enabled by {@code coordination.store=jdbc}. */
 @AutoConfiguration(
         before = CoordinationAutoConfiguration.class,
         after = CoordinationPeersAutoConfiguration.class,
@@ -56,7 +56,7 @@ public final class JdbcLocksAutoConfiguration {
 
     private static final Logger log = LoggerFactory.getLogger(JdbcLocksAutoConfiguration.class);
 
-    /** Whether the application has a database, through JDBC or R2DBC. */
+    /** Matches if the application has a database, through JDBC or R2DBC. */
     static final class OnDatabase extends AnyNestedCondition {
 
         OnDatabase() {
@@ -101,7 +101,7 @@ public final class JdbcLocksAutoConfiguration {
             ListableBeanFactory beans,
             OwnProcess own,
             ObjectProvider<Channel> channel) {
-        // Discovered links are not enough: instances that share the locks need not be among them
+        // Discovered links are not sufficient, because they may not include every instance that shares the locks
         Channel links =
                 beans.getBeanNamesForType(Discovery.class, false, false).length > 0 ? null : channel.getIfAvailable();
         return JdbcWakeUps.of(links, databases, connections, own.id());
@@ -134,7 +134,7 @@ public final class JdbcLocksAutoConfiguration {
             }
         } catch (IllegalStateException missing) {
             if (isLate) {
-                log.warn("No lock is granted yet: {}", missing.getMessage());
+                log.warn("Locks cannot be granted yet: {}", missing.getMessage());
             } else {
                 throw new InvalidConfigurationPropertyValueException(
                         "coordination.jdbc.lock-table", table.name(), String.valueOf(missing.getMessage()));
@@ -146,7 +146,7 @@ public final class JdbcLocksAutoConfiguration {
     }
 
     private static void warnOfOutage(Throwable failure) {
-        log.warn("The database does not answer, and no lock is granted until it does: {}", failure.toString());
+        log.warn("The database does not respond, and no lock is granted until it does: {}", failure.toString());
     }
 
     @Bean(destroyMethod = "close")
@@ -160,7 +160,7 @@ public final class JdbcLocksAutoConfiguration {
         return new ThreadedLeaseStore(store, "coordination-jdbc", DataSources.PATIENCE, own.time(), own.scheduler());
     }
 
-    /** Many applications lock things that never come up again. */
+    /** Removes old rows, because many applications lock keys that are never used again. */
     @Bean(destroyMethod = "close")
     @Lazy(false)
     LockTableSweeper coordinationLockTableSweeper(JdbcLeaseStore store, OwnProcess own) {

@@ -31,7 +31,10 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The outbox of durable messages, in the database of the application's transactions. */
+/**
+ * Auto-configuration for the outbox of durable messages, which is stored in the database that the application's
+ * transactions use.
+ */
 @AutoConfiguration(afterName = {BootNames.DATA_SOURCE_3, BootNames.DATA_SOURCE_4})
 @ConditionalOnClass({DataSource.class, JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class})
 @Conditional({JdbcOutboxAutoConfiguration.OnDurableTopic.class, OneDataSource.class})
@@ -70,13 +73,13 @@ public final class JdbcOutboxAutoConfiguration {
             }
         } catch (DataAccessException silent) {
             log.warn(
-                    "The database does not answer. Durable messages cannot be published until it does: {}",
+                    "The database does not respond. Durable messages cannot be published until it" + " does: {}",
                     silent.toString());
         }
         return outbox;
     }
 
-    /** Whether the messages of a topic are durable. */
+    /** Matches if at least one topic is durable. */
     static final class OnDurableTopic extends SpringBootCondition {
 
         @Override
@@ -84,7 +87,8 @@ public final class JdbcOutboxAutoConfiguration {
             Environment environment = context.getEnvironment();
             EnvironmentVariables variables = EnvironmentVariables.of(environment);
             Binder binder = new Binder(variables.sources(), new PropertySourcesPlaceholdersResolver(environment));
-            // Reads only this property: StrictBinding reads more forms of the others, and reports wrong ones
+            // Read only this property: StrictBinding accepts more formats for the other properties, and reports invalid
+            // values
             boolean isDurable = variables.entries(NamedSection.TOPICS).stream()
                     .anyMatch(topic -> binder.bind(topic.append("publish"), Bindable.of(String.class))
                             .map(publish -> publish.strip().equalsIgnoreCase(Publishing.DURABLE.name()))

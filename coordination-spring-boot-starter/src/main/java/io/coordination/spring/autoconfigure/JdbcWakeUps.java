@@ -11,18 +11,18 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
 /**
- * Tells waiters that a lock in the database is free: over the links of listed instances, else by notifications of PostgreSQL, else over
- * the links of discovered copies.
+ * Notifies waiters that a lock in the database is free. In order of preference, it uses the links between listed
+ * instances, PostgreSQL notifications, or the links between discovered instances.
  *
- * @param postgres null if it is not used
- * @param mayBePostgres whether the database is PostgreSQL, or did not answer at the start
+ * @param postgres the PostgreSQL notifications, or null if they are not used
+ * @param mayBePostgres whether the database is PostgreSQL, or did not respond at startup
  */
 record JdbcWakeUps(SharedWakeUps shared, @Nullable PostgresWakeUps postgres, boolean mayBePostgres)
         implements WakeUps, AutoCloseable {
 
     static JdbcWakeUps of(
             @Nullable Channel channel, DataSources dataSources, LockConnections connections, ProcessId self) {
-        // Asked in any case: it refuses a DataSource that gives no connection at the start
+        // Always call this, because it also rejects a DataSource that provides no connection at startup
         boolean mayBePostgres = dataSources.mayBePostgres();
         if (channel != null) {
             return new JdbcWakeUps(SharedWakeUps.over(channel, self), null, mayBePostgres);

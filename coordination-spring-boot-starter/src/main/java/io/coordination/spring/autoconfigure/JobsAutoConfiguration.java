@@ -53,13 +53,16 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Scheduled jobs. An application that has none gets no table, call or thread from it. Its configurer of tasks must follow all others. */
+/**
+ * Auto-configuration for scheduled jobs. It creates no table or thread and makes no store call unless the application
+ * has jobs. Its scheduling configurer must run after all others.
+ */
 @AutoConfiguration(after = {CoordinationAutoConfiguration.class, AnnotatedMethodsAutoConfiguration.class})
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 @Import(CommonConfiguration.class)
 public final class JobsAutoConfiguration {
 
-    /** Jobs follow the real time, as Spring's scheduler does, also if a test gives the locks a clock of its own. */
+    /** Jobs use the system clock, like Spring's scheduler, even if a test gives the locks a different clock. */
     static final TimeSource TIME = new SystemTimeSource();
 
     @Bean
@@ -78,8 +81,7 @@ public final class JobsAutoConfiguration {
         if (node.store().equals("local")) {
             return new LocalJobStore(TIME);
         }
-        String warning = LocalJobStore.CONSEQUENCES + " The store " + node.store()
-                + " keeps no jobs. Add a JobStore bean, or give each job a minimumHold.";
+        String warning = LocalJobStore.CONSEQUENCES + " The store " + node.store() + " does not store jobs. Add a JobStore bean, or give each job a minimumHold.";
         LoggerFactory.getLogger("io.coordination.job").warn(warning);
         return new LocalJobStore(TIME, warning);
     }
@@ -112,7 +114,9 @@ public final class JobsAutoConfiguration {
                 .onPause(stop);
     }
 
-    /** Spring's schedulers reject tasks from this event on, which comes before all phases. */
+    /**
+     * Spring's schedulers reject tasks once this event is published, which happens before any lifecycle phase stops.
+     */
     @Bean
     ApplicationListener<ContextClosedEvent> coordinationJobsStopper(JobRegistry jobs, ApplicationContext context) {
         return new StopAtClose(jobs, context);
@@ -176,7 +180,10 @@ public final class JobsAutoConfiguration {
     @ConditionalOnSingleCandidate(Channel.class)
     static class Voters {
 
-        /** Not lazy: a voter without jobs keeps those of the others, and must have its receiver before its links open. */
+        /**
+         * Not lazy: a voter without jobs still stores the jobs of other instances, and must register its receiver
+         * before its links open.
+         */
         @Bean
         @Lazy(false)
         @ConditionalOnMissingBean

@@ -15,10 +15,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * Publishes who leads one group, on threads of the coordinator. It gives leadership up when the listeners of {@link LeadershipRevoked} have returned.
+ * Publishes the leadership events of one group on the coordinator's threads. The coordinator releases leadership once
+ * the listeners of {@link LeadershipRevoked} have returned.
  *
- * <p>Spring calls all listeners of an event on one thread, so a slow one delays the later events of the group. {@link LeadershipRevoked} then overtakes
- * them. It is published again in its order, because the listeners after the slow one have yet to hear {@link LeadershipGranted}.
+ * <p>Spring calls all listeners of an event on one thread, so a slow listener delays the group's later events. In that
+ * case, {@link LeadershipRevoked} overtakes the delayed events. It is published a second time in its regular order,
+ * because the listeners after the slow one have not yet received {@link LeadershipGranted}.
  */
 final class LeadershipEvents {
 
@@ -29,12 +31,15 @@ final class LeadershipEvents {
     private final long overtakeAfter;
     private final ApplicationEventPublisher publisher;
 
-    /** Held while an event overtakes, so that no listener hears it after the next term has been announced. */
+    /**
+     * Held while an event is published out of order, so that no listener receives it after the next term has been
+     * announced.
+     */
     private final ReentrantLock lock = new ReentrantLock();
 
     private final Condition advanced = lock.newCondition();
 
-    /** The last term whose end has come up in order. Guarded by the lock. */
+    /** The last term whose revocation has been reached in the regular order. Guarded by the lock. */
     private long lastRevoked;
 
     LeadershipEvents(String group, Duration stopWithin, ApplicationEventPublisher publisher) {
@@ -43,7 +48,7 @@ final class LeadershipEvents {
         this.publisher = publisher;
     }
 
-    /** The coordinator calls each of these listeners independently of the other. */
+    /** Registers two listeners, which the coordinator calls independently of each other. */
     void watch(InstanceCoordinator coordinator) {
         coordinator.watch(new InOrder());
         coordinator.watch(new Overtaking());

@@ -25,14 +25,19 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
 import org.springframework.util.StringUtils;
 
-/** Sets up links as {@code coordination.peers} says, for listed and for discovered instances. */
+/** Sets up links to listed and discovered instances according to {@code coordination.peers}. */
 final class Links {
 
     private static final Logger log = LoggerFactory.getLogger(Links.class);
 
     private Links() {}
 
-    /** @param channel counts refused connections; the caller builds it on the transport, and sets it before the port opens */
+    /**
+     * Creates the transport.
+     *
+     * @param channel counts refused connections; the caller builds the channel on the transport, and sets this
+     *     reference before the port opens
+     */
     static StompTransport transport(
             Peers peers, int defaultPort, ObjectProvider<SslBundles> bundles, AtomicReference<PeerChannel> channel) {
         String name = peers.ssl().bundle();
@@ -46,7 +51,7 @@ final class Links {
         return transport;
     }
 
-    /** The conditions for links between discovered copies. */
+    /** Returns the security requirements for links between discovered instances. */
     static LinkSecurity security(Peers peers, ObjectProvider<SslBundles> bundles) {
         String secret = StringUtils.hasText(peers.secret()) ? peers.secret() : null;
         String name = peers.ssl().bundle();
@@ -56,15 +61,13 @@ final class Links {
             bundles.getObject().addBundleUpdateHandler(name, certificates::renew);
         }
         if (secret != null && secret.length() < Secret.SHORTEST) {
-            // Not an error, as release 0.2 started with any secret
+            // Only a warning, because release 0.2 accepted any secret
             log.warn(
-                    "The secret of the links has fewer than {} characters, and can be guessed. Make a longer"
-                            + " coordination.peers.secret with: openssl rand -base64 32",
+                    "The link secret has fewer than {} characters and can be guessed." + " Generate a longer coordination.peers.secret with: openssl rand -base64 32",
                     Secret.SHORTEST);
         }
         if (Boolean.TRUE.equals(peers.ssl().legacyCipher()) && (secret != null || certificates != null)) {
-            log.warn("A process that registers as a copy of release 0.2 can link without secret and certificate."
-                    + " Remove coordination.peers.ssl.legacy-cipher=true after the update.");
+            log.warn("A process that registers as an instance of release 0.2 can link without a secret or" + " certificate. Remove coordination.peers.ssl.legacy-cipher=true after the update.");
         }
         return new LinkSecurity(secret, certificates, peers.ssl().legacyCipher());
     }
@@ -74,13 +77,15 @@ final class Links {
             return StringUtils.hasText(peers.address()) ? InetAddress.getByName(peers.address()) : null;
         } catch (UnknownHostException e) {
             throw new LinkException(
-                    "coordination.peers.address is \"" + peers.address()
-                            + "\", which is no address of this machine. Set it to one, or leave it out.",
+                    "coordination.peers.address is \"" + peers.address() + "\", which is not an address of this machine." + " Set it to a local address, or remove it.",
                     e);
         }
     }
 
-    /** Opens the links before the application can take a lock, and after the beans that receive messages are created. */
+    /**
+     * Opens the links before the application can acquire a lock, and after the beans that receive messages have been
+     * created.
+     */
     static CoordinationLifecycle lifecycle(ApplicationContext context, Runnable open) {
         return new CoordinationLifecycle(Phases.PEERS, context).onFirstStart(() -> {
             context.getBeanProvider(CrossInstanceSynchronizer.class).forEach(Objects::requireNonNull);
@@ -99,13 +104,12 @@ final class Links {
                 .toList();
         if (!plain.isEmpty()) {
             log.warn(
-                    "Links to {} are not encrypted: the secret shows who is there, and protects nothing that follows."
-                            + " In a network that others can reach, use wss and coordination.peers.ssl.bundle.",
+                    "Links to {} are not encrypted: the secret authenticates the instances, but does" + " not protect their traffic. On a network that others can reach, use wss and" + " coordination.peers.ssl.bundle.",
                     plain);
         }
     }
 
-    // Does not resolve names, which may take long at start-up
+    // Avoids resolving host names, which can be slow at startup
     private static boolean isThisMachine(String host) {
         if (host.equals("localhost")) {
             return true;

@@ -4,10 +4,11 @@ import io.coordination.jdbc.DedicatedConnections;
 import javax.sql.DataSource;
 
 /**
- * Where the locks get their connections.
+ * The connection sources of the lock store.
  *
- * @param dedicated derived from the DataSource of the locks
- * @param statements {@code dedicated}, or the DataSource that the application has set aside for the locks
+ * @param dedicated connections derived from the DataSource of the locks
+ * @param statements the source for statements: {@code dedicated}, or the DataSource that the application has dedicated
+ *     to locks
  */
 record LockConnections(DedicatedConnections dedicated, DataSource statements) implements AutoCloseable {
 

@@ -13,7 +13,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 
-/** The endpoint that releases locks, if access to it is enabled. */
+/** Auto-configuration for the endpoint that releases locks. Applies if access to the endpoint is enabled. */
 @AutoConfiguration(after = {CoordinationAutoConfiguration.class, JdbcFencingAutoConfiguration.class})
 @ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class})
 @ConditionalOnBean(DistributedLockManager.class)

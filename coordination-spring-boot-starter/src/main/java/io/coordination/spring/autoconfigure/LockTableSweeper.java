@@ -11,7 +11,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Removes rows of locks that were not held for a day, about once an hour. Every instance does so. */
+/** Deletes the rows of locks that have not been held for a day. Runs about once an hour on every instance. */
 final class LockTableSweeper implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
@@ -46,9 +46,9 @@ final class LockTableSweeper implements AutoCloseable {
 
     private void sweep() {
         try {
-            log.debug("{} rows of locks were removed after a day without use", store.sweep(AGE));
+            log.debug("Deleted {} lock rows that had been unused for a day", store.sweep(AGE));
         } catch (SQLException e) {
-            log.warn("Old rows of locks could not be removed, which is tried again in an hour: {}", e.toString());
+            log.warn("Old lock rows could not be deleted; retrying in about an hour: {}", e.toString());
         }
         scheduleNext();
     }

@@ -9,8 +9,9 @@ import org.springframework.boot.context.properties.source.IterableConfigurationP
 import org.springframework.core.env.PropertySource;
 
 /**
- * Refuses members that are spread over several property sources. Spring Boot merges them: so members of a development profile would get votes beside the real ones.
- * One source has to list all members; others may override addresses.
+ * Rejects a member list that is spread over several property sources. Spring Boot merges the sources, so members from a
+ * development profile would get votes in addition to the real members. One source must list all members; other sources
+ * may override addresses.
  */
 final class MembersInOnePlace {
 
@@ -38,8 +39,7 @@ final class MembersInOnePlace {
         if (!places.isEmpty() && !places.containsValue(all)) {
             problems.put(
                     MEMBERS,
-                    "The members come from several places, none of which has all: " + places
-                            + ". List all voters in one of them, and no others elsewhere.");
+                    "The members come from several property sources, none of which lists all of them: " + places + ". List all voters in one source, and add no members in the others.");
         }
     }
 

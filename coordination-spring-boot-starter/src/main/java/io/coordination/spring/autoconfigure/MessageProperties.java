@@ -16,12 +16,15 @@ import org.springframework.util.unit.DataSize;
 /**
  * The properties under {@code coordination.messages}.
  *
- * @param window Number of messages of one instance that may be published and not yet handled by all others.
- * @param unhandledBytes Most bytes of messages that this instance has published and not all others have handled.
- * @param bufferedBytes Most bytes of messages that came from others and are not handled.
- * @param patience How long others wait for an instance that is silent, or handles nothing, before they go on without it.
- * @param topics Settings by topic. They override those in the code.
- * @param retention How long the messages of a durable topic are kept while no listener is registered for it.
+ * @param window Maximum number of messages that one instance may have published and that not all other instances have
+ *     handled yet.
+ * @param unhandledBytes Maximum total size of the messages that this instance has published and that not all other
+ *     instances have handled yet.
+ * @param bufferedBytes Maximum total size of the messages received from other instances and not yet handled.
+ * @param patience How long other instances wait for an instance that is unreachable, or handles no messages, before
+ *     they continue without it.
+ * @param topics Settings by topic. They override the settings in the code.
+ * @param retention How long the messages of a durable topic are retained while no listener is registered for it.
  */
 public record MessageProperties(
         @DefaultValue("1024") int window,
@@ -36,21 +39,22 @@ public record MessageProperties(
         topics = Map.copyOf(topics);
     }
 
-    /** With the usual retention. */
+    /** Creates properties with the default retention. */
     public MessageProperties(
             int window, DataSize unhandledBytes, DataSize bufferedBytes, Duration patience, Map<String, Topic> topics) {
         this(window, unhandledBytes, bufferedBytes, patience, topics, Duration.ofDays(7));
     }
 
     /**
-     * How the subscribers of one topic are given their messages; null for what the code says.
+     * How messages are delivered to the subscribers of one topic. A null value keeps the setting from the code.
      *
-     * @param concurrency Number of messages that a subscriber handles at once, of those that do not depend on each other.
-     * @param attempts How often a message is given to a handler that fails, before it becomes a dead letter.
-     * @param firstBackoff Pause after the first failure, doubled after each further one.
-     * @param longestBackoff Longest pause after a failure.
+     * @param concurrency Number of independent messages that a subscriber handles concurrently.
+     * @param attempts Number of times a message is delivered to a failing handler before it becomes a dead letter.
+     * @param firstBackoff Delay after the first failure, doubled after each further failure.
+     * @param longestBackoff Maximum delay after a failure.
      * @param timeout How long a handler may take for one message before it is interrupted.
-     * @param publish When messages leave: now, after the commit of the transaction in which they are published, or then also if the instance ends in between.
+     * @param publish When messages are sent: immediately, after the publishing transaction commits, or durably, which
+     *     is after the commit even if the instance stops in between.
      */
     @ConfigurationPropertiesSource
     public record Topic(
@@ -64,7 +68,7 @@ public record MessageProperties(
         @ConstructorBinding
         public Topic {}
 
-        /** For messages that leave at once. */
+        /** Creates settings for a topic whose messages are sent immediately. */
         public Topic(
                 @Nullable Integer concurrency,
                 @Nullable Integer attempts,
@@ -85,12 +89,12 @@ public record MessageProperties(
         }
     }
 
-    /** The settings of the synchronizer. */
+    /** Returns the settings of the synchronizer. */
     MessageSettings settings() {
         return new MessageSettings(window, unhandledBytes.toBytes(), bufferedBytes.toBytes(), patience);
     }
 
-    /** When the messages of topics leave, where that is not at once. */
+    /** Returns the publishing mode of each topic whose messages are not sent immediately. */
     Map<String, Publishing> publishing() {
         return topics.entrySet().stream()
                 .filter(topic -> topic.getValue().publish() != Publishing.NOW)

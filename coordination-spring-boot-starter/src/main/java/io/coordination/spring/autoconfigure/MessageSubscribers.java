@@ -22,12 +22,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 
-/** The subscribers of the application: annotated methods and beans. They subscribe before the synchronizer starts. */
+/** The application's subscribers, both annotated methods and beans. They subscribe before the synchronizer starts. */
 final class MessageSubscribers implements SubscriberRegistry {
 
     private static final Logger log = LoggerFactory.getLogger(MessageSubscribers.class);
 
-    /** Twice as long as an instance looks for links before it begins alone. */
+    /** Twice the time that an instance waits for links before it starts on its own. */
     private static final long JOIN_SECONDS = 10;
 
     private final ObjectProvider<CrossInstanceSynchronizer> synchronizers;
@@ -59,7 +59,10 @@ final class MessageSubscribers implements SubscriberRegistry {
         return once.objection(topic);
     }
 
-    /** Lets the start wait for this synchronizer to join: other instances keep no messages for one that they do not know. */
+    /**
+     * Makes startup wait until this synchronizer has joined, because other instances retain no messages for an instance
+     * that they do not know.
+     */
     void awaitJoinOf(SynchronizerBuilder builder) {
         joined = new CompletableFuture<>();
         builder.observer(new MessageObserver() {
@@ -74,18 +77,22 @@ final class MessageSubscribers implements SubscriberRegistry {
         return !subscribers.isEmpty();
     }
 
-    /** Complete only after the start. */
+    /** Returns the subscribers that use an inbox. The list is complete only after startup. */
     List<Subscriber<?>> withInbox() {
         return subscribers.stream()
                 .filter(each -> each.options().inbox() != null)
                 .toList();
     }
 
-    /** @param isApart whether there are other instances, and no links to them */
+    /**
+     * Registers the subscribers and starts the synchronizer.
+     *
+     * @param isApart whether other instances exist but this instance has no links to them
+     */
     void start(boolean isApart, @Nullable PayloadCodec codec) {
         beans.orderedStream().forEach(this::addBean);
         topics.check(subscribers.stream().map(Subscriber::topic).collect(Collectors.toSet()));
-        // Without subscribers the application may have several synchronizers
+        // An application without subscribers may have several synchronizers
         CrossInstanceSynchronizer synchronizer = hasAny() ? synchronizers.getObject() : synchronizers.getIfUnique();
         if (synchronizer != null) {
             subscribers.forEach(subscriber -> synchronizer.subscribe(topics.configured(subscriber)));
@@ -96,13 +103,12 @@ final class MessageSubscribers implements SubscriberRegistry {
                 && !joined.completeOnTimeout(false, JOIN_SECONDS, TimeUnit.SECONDS)
                         .join()) {
             log.warn(
-                    "This instance has not joined the others within {} s. It starts now, and may miss messages until it has joined. See /actuator/coordination for its links.",
+                    "This instance has not joined the others within {} s." + " It is starting anyway, and may miss messages until it has joined." + " See /actuator/coordination for its links.",
                     JOIN_SECONDS);
         }
         if (isApart && hasAny()) {
             log.warn(
-                    "Messages reach only this instance, as it knows of no others. Leave coordination.peers.enabled on, list them in"
-                            + " coordination.peers.members, or ignore this if there is one instance only.");
+                    "Messages reach only this instance, because it knows of no other instances." + " Keep coordination.peers.enabled on, list the instances in" + " coordination.peers.members, or ignore this warning if there is only one instance.");
         }
         warnOfSeveralTypes(codec);
     }
@@ -123,7 +129,7 @@ final class MessageSubscribers implements SubscriberRegistry {
                 : synchronizer.finish().whenComplete((done, failure) -> synchronizer.close());
     }
 
-    /** A payload does not name its type. */
+    /** Warns about topics whose payload types cannot be distinguished, because a payload does not include its type. */
     private void warnOfSeveralTypes(@Nullable PayloadCodec codec) {
         Map<String, Set<Class<?>>> typesOfTopics = new TreeMap<>();
         for (Subscriber<?> subscriber : subscribers) {
@@ -140,7 +146,7 @@ final class MessageSubscribers implements SubscriberRegistry {
                                 .allMatch(other ->
                                         one == other || codec != null && codec.otherKind(one, other) != null)));
         typesOfTopics.forEach((topic, types) -> log.warn(
-                "Listeners of the topic \"{}\" declare the types {}, which their properties do not tell apart. A listener may be given messages of another type, read as its own. Use a topic for each type, or a common interface with @JsonTypeInfo.",
+                "Listeners of the topic \"{}\" declare the types {}, which cannot be distinguished by" + " their properties. A listener may receive messages of another type and read them as" + " its own. Use a topic for each type, or a common interface with @JsonTypeInfo.",
                 topic,
                 types.stream().map(Class::getName).sorted().toList()));
     }

@@ -8,16 +8,22 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.annotation.Order;
 
-/** Explains why a bean that works in JDBC transactions is missing. It comes before Spring Boot's analyzer, which would advise to define that bean. */
+/**
+ * Explains why a bean that requires JDBC transactions is missing. It runs before Spring Boot's analyzer, which would
+ * suggest defining that bean.
+ */
 @Order(0)
 final class MissingDataSourceAnalyzer extends AbstractFailureAnalyzer<NoSuchBeanDefinitionException> {
 
-    /** Ends each advice to configure a DataSource, as the usual way has no effect beside R2DBC. */
+    /**
+     * Appended to any advice to configure a DataSource, because the usual configuration has no effect when R2DBC is
+     * present.
+     */
     static final String WITH_R2DBC =
             " With R2DBC, Spring Boot creates no DataSource: add spring-boot-starter-jdbc, and define a"
                     + " DataSource, a JdbcTransactionManager and a @Primary R2dbcTransactionManager as beans.";
 
-    /** By name, as some cannot be loaded without spring-jdbc. */
+    /** Listed by name, because some of these types cannot be loaded without spring-jdbc. */
     private static final Set<String> TYPES = Set.of(
             "io.coordination.jdbc.JdbcFencingGuard",
             "io.coordination.jdbc.JdbcInbox",
@@ -30,9 +36,7 @@ final class MissingDataSourceAnalyzer extends AbstractFailureAnalyzer<NoSuchBean
             return null;
         }
         return new FailureAnalysis(
-                "The application needs a bean of type " + type.getSimpleName()
-                        + ", which works in the JDBC transactions"
-                        + " of its callers. There is no DataSource, or there are several and none is primary.",
+                "The application needs a bean of type " + type.getSimpleName() + ", which runs in the JDBC transactions of its callers." + " There is no DataSource, or there are several and none is primary.",
                 "Add spring-boot-starter-jdbc and set spring.datasource.url, or mark one DataSource as @Primary."
                         + WITH_R2DBC,
                 cause);

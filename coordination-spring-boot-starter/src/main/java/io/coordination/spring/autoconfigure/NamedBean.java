@@ -26,7 +26,7 @@ final class NamedBean {
         }
         if (!List.of(beans.getBeanNamesForType(type)).contains(name)) {
             throw new InvalidConfigurationPropertyValueException(
-                    property, name, "No " + type.getSimpleName() + " bean has this name. There are: " + known + ".");
+                    property, name, "No " + type.getSimpleName() + " bean has this name. Available beans: " + known + ".");
         }
         return beans.getBean(name, type);
     }

@@ -2,15 +2,15 @@ package io.coordination.spring.autoconfigure;
 
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
-/** The maps among the properties. The user chooses their keys. */
+/** The map-valued properties, whose keys are chosen by the user. */
 enum NamedSection {
     LOCKS("coordination.locks.names", "A lock name", "-"),
     TOPICS("coordination.messages.topics", "A topic", "-"),
     GROUPS("coordination.election.groups", "The name of a group", "-"),
-    // With dots, as in releases 0.1 and 0.2: instances of all releases must agree on node ids
+    // Joined with dots, as in releases 0.1 and 0.2, because instances of all releases must agree on node ids
     MEMBERS("coordination.peers.members", "A node id", ".");
 
-    @SuppressWarnings("ImmutableEnumChecker") // it only caches its text and hash
+    @SuppressWarnings("ImmutableEnumChecker") // ConfigurationPropertyName only caches its text and hash code
     private final ConfigurationPropertyName prefix;
 
     private final String keyDescription;
@@ -26,17 +26,17 @@ enum NamedSection {
         return prefix;
     }
 
-    /** Names the kind of key at the beginning of an error message, such as "A lock name". */
+    /** Describes the kind of key for the start of an error message, such as "A lock name". */
     String keyDescription() {
         return keyDescription;
     }
 
-    /** Joins the words of a key that only an environment variable spells. */
+    /** Returns the separator that joins the words of a key that appears only in an environment variable. */
     String separator() {
         return separator;
     }
 
-    /** Whether an entry has properties. If not, it is a value. */
+    /** Returns whether an entry has nested properties rather than a plain value. */
     boolean hasProperties() {
         return this != MEMBERS;
     }

@@ -7,8 +7,8 @@ import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * Finds names that need brackets and have none. Spring Boot would look for a property {@code seat} in {@code my.seat}, and would read {@code order:ship} as {@code
- * ordership}.
+ * Finds names that require bracket notation but do not use it. Spring Boot would look for a property {@code seat} in
+ * {@code my.seat}, and would read {@code order:ship} as {@code ordership}.
  */
 final class NamesInBrackets {
 
@@ -16,7 +16,7 @@ final class NamesInBrackets {
 
     static void check(Iterable<ConfigurationPropertySource> sources, Map<ConfigurationPropertyName, String> problems) {
         for (ConfigurationPropertySource source : sources) {
-            // Environment variables have underscores for dots and dashes, so EnvironmentVariables finds their entries
+            // Environment variables use underscores for dots and dashes, so EnvironmentVariables resolves their entries
             if (source.getUnderlyingSource() instanceof EnumerablePropertySource<?> all
                     && !(all instanceof SystemEnvironmentPropertySource)) {
                 for (String written : all.getPropertyNames()) {
@@ -49,9 +49,7 @@ final class NamesInBrackets {
             int end = following > 0 && name.contains(".") ? name.lastIndexOf('.') : name.length();
             problems.put(
                     read,
-                    "No setting is read from it. " + section.keyDescription()
-                            + " with other characters than letters, digits, - and _ is written in brackets, in YAML with quotes: "
-                            + prefix + ".\"[" + name.substring(0, end) + "]\"" + name.substring(end) + ".");
+                    "This property is not bound to any setting. " + section.keyDescription() + " with characters other than letters, digits, - and _ must be written in brackets," + " and quoted in YAML: " + prefix + ".\"[" + name.substring(0, end) + "]\"" + name.substring(end) + ".");
         }
     }
 }

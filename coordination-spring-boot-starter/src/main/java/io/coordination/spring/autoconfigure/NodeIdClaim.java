@@ -12,12 +12,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
-/** Chooses a default node id that no other copy in the store has, and keeps it reserved until this copy has registered. */
+/**
+ * Chooses a default node id that no other instance in the store uses, and keeps it reserved until this instance has
+ * registered.
+ */
 final class NodeIdClaim implements SmartLifecycle, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
     private static final long RENEWAL_MILLIS = 1_000;
 
-    /** A reservation that is not released by then expires by itself. */
+    /** A reservation that is not released within this time is left to expire. */
     private static final long RELEASE_TIMEOUT_MILLIS = 1_000;
 
     private final Registry registry;
@@ -32,7 +35,9 @@ final class NodeIdClaim implements SmartLifecycle, AutoCloseable {
         this.reservations = reservations;
     }
 
-    /** Returns the lowest name that is free on this machine and in the store. It never throws because of the store. */
+    /**
+     * Returns the lowest name that is free both on this machine and in the store. Store failures are never propagated.
+     */
     NodeName take(HostNames names) {
         NodeIdSearch search = new NodeIdSearch(registry, reservations, claimant, names::isFree);
         try {
@@ -43,16 +48,19 @@ final class NodeIdClaim implements SmartLifecycle, AutoCloseable {
             renewer = thread;
             return name;
         } catch (RuntimeException unavailable) {
-            log.debug("The store does not say which node ids are free", unavailable);
+            log.debug("Could not query the store for free node ids", unavailable);
             failure = unavailable;
-            // A node id cannot change later. So where a collision is likely, links matter more than a stable name
+            // A node id cannot change later, so if a collision is likely, working links matter more than a stable name
             return search.isHostNameShared() || names.isLocalhost()
                     ? names.numbered(ThreadLocalRandom.current().nextInt(100_000_000, 1_000_000_000))
                     : names.takeLowest(name -> true);
         }
     }
 
-    /** How the store has failed during {@link #take}. The start need not wait for it a second time. */
+    /**
+     * Returns the store failure that occurred during {@link #take}, so that startup need not wait for the store a
+     * second time.
+     */
     Optional<RuntimeException> failure() {
         return Optional.ofNullable(failure);
     }
@@ -72,11 +80,11 @@ final class NodeIdClaim implements SmartLifecycle, AutoCloseable {
         try {
             call.run();
         } catch (RuntimeException unavailable) {
-            log.debug("The reservation of the node id could not be changed, and may expire", unavailable);
+            log.debug("The node id reservation could not be updated and may expire", unavailable);
         }
     }
 
-    /** Just after the registration, which protects the node id from then on. */
+    /** Starts just after registration, which protects the node id from then on. */
     @Override
     public int getPhase() {
         return Phases.PEERS + 1;

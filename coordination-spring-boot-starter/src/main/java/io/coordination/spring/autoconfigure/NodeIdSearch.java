@@ -12,19 +12,20 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the store, for one start, which node ids are free. It reserves an id before it reads the registry, and a copy registers before it
- * releases its reservation. So two copies never both find an id free.
+ * Queries the store for free node ids during one startup. The search reserves an id before it reads the registry, and
+ * an instance registers before it releases its reservation, so two instances never both find the same id free.
  *
- * <p>A registration may be left from a killed process, whose successor should get the same id. Only a renewal shows that a process runs. So the
- * search waits until the registration is about to expire, or until any copy on another machine with this host name renews.
+ * <p>A registration may be left over from a killed process, whose successor should get the same id. Only a renewal
+ * proves that a process is running. The search therefore waits until the registration is about to expire, or until any
+ * instance on another machine with this host name renews its registration.
  */
 final class NodeIdSearch {
     static final Duration RESERVATION_LIFETIME = Duration.ofSeconds(4);
 
-    /** A running copy renews when 4 s are left, or more. */
+    /** A running instance renews its registration while at least 4 s remain. */
     private static final long ABOUT_TO_EXPIRE_MICROS = TimeUnit.SECONDS.toMicros(1);
 
-    /** The registrations of a large cluster last longer than a start may wait. */
+    /** Limits the wait, because registrations in a large cluster last longer than startup can afford to wait. */
     private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(5);
 
     private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(100);
@@ -36,7 +37,12 @@ final class NodeIdSearch {
     private @Nullable List<Entry> registered;
     private boolean isHostNameShared;
 
-    /** @param isOfAnotherMachine whether a node id is made from this host name, and no copy on this machine has it */
+    /**
+     * Creates a search.
+     *
+     * @param isOfAnotherMachine tests whether a node id is derived from this host name but not held by any instance on
+     *     this machine
+     */
     NodeIdSearch(
             Registry registry, NodeIdReservations reservations, String claimant, Predicate<String> isOfAnotherMachine) {
         this.registry = registry;
@@ -45,12 +51,12 @@ final class NodeIdSearch {
         this.isOfAnotherMachine = isOfAnotherMachine;
     }
 
-    /** Whether a copy on another machine was seen to run under this host name. */
+    /** Returns whether an instance on another machine was seen running under this host name. */
     boolean isHostNameShared() {
         return isHostNameShared;
     }
 
-    /** Returns whether the node id is free, and is now reserved. Throws if the store fails. */
+    /** Returns whether the node id was free and is now reserved. Throws an exception if the store fails. */
     boolean reserve(String nodeId) {
         if (isHostNameShared && isRegistered(nodeId, 0)) {
             return false;
