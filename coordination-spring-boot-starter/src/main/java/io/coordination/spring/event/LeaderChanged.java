@@ -4,8 +4,8 @@ import io.coordination.election.Leader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An application event: a group has another leader, or none.
+ * Application event published when a group gets a new leader or loses its leader.
  *
- * @param leader null if there is none
+ * @param leader the new leader, or null if there is none
  */
 public record LeaderChanged(String group, @Nullable Leader leader) {}

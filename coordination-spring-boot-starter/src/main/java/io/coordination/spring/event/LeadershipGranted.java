@@ -2,5 +2,8 @@ package io.coordination.spring.event;
 
 import io.coordination.election.Leadership;
 
-/** An application event: this instance is the leader of a group. Listeners may block; they end their work at {@link LeadershipRevoked}. */
+/**
+ * Application event published when this instance becomes the leader of a group. Listeners may block, and should stop
+ * their work on {@link LeadershipRevoked}.
+ */
 public record LeadershipGranted(Leadership leadership) {}

@@ -3,7 +3,7 @@ package io.coordination.spring.event;
 import io.coordination.election.Leadership;
 
 /**
- * An application event: this instance has lost the leadership of a group, or gives it up. In the latter case leadership ends when the listeners have returned, or
- * after {@code stop-within}.
+ * Application event published when this instance has lost the leadership of a group or is stepping down. When stepping
+ * down, leadership ends once the listeners have returned, or after {@code stop-within}.
  */
 public record LeadershipRevoked(Leadership leadership) {}

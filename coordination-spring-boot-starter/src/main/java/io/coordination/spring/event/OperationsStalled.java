@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * An application event: operations are queued, and no operation has started or ended for a while. The running ones may wait for each other, or for something that
- * never happens. Listeners may block.
+ * Application event published when operations are queued but none has started or finished for some time. The running
+ * operations may be waiting for each other, or for something that will never happen. Listeners may block.
  */
 public record OperationsStalled(Duration since, List<OperationStatus> running) {
 

@@ -3,9 +3,11 @@ package io.coordination.spring.event;
 import io.coordination.operation.RollbackReport;
 
 /**
- * An application event: a rollback has failed or timed out, so an operator has to undo the operation by hand, unless it is
- * {@linkplain RollbackReport#isDurable durable}. Published once for each rollback, and for each further try of a durable one. Listeners may block.
+ * Application event published when a rollback has failed or timed out. An operator must undo the operation manually,
+ * unless it is {@linkplain RollbackReport#isDurable durable}. Published once per rollback, and again for each retry of
+ * a durable rollback. Listeners may block.
  *
- * @param rollback without a failure if it has timed out; then it may still run
+ * @param rollback the report; it has no failure if the rollback timed out, in which case the rollback may still be
+ *     running
  */
 public record RollbackFailed(RollbackReport rollback) {}

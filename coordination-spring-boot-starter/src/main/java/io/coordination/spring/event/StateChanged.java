@@ -3,8 +3,9 @@ package io.coordination.spring.event;
 import io.coordination.state.TransitionRecord;
 
 /**
- * An application event: a state has changed. Published in the order of the changes. Listeners may block.
+ * Application event published when a state has changed. Events are published in the order of the changes. Listeners may
+ * block.
  *
- * @param name of the state manager
+ * @param name the name of the state manager
  */
 public record StateChanged(String name, String definition, TransitionRecord<?> transition) {}

@@ -1,4 +1,4 @@
-/** Application events, for methods with {@code @EventListener}. */
+/** Application events for {@code @EventListener} methods. */
 @NullMarked
 package io.coordination.spring.event;
 

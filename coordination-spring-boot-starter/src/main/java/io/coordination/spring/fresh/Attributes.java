@@ -14,7 +14,10 @@ import org.hibernate.type.ComponentType;
 import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
 
-/** Compares and searches the attributes of entities, down into embeddables. Unlike Hibernate's dirty check, it runs no statement. */
+/**
+ * Compares and searches entity attributes, including those of embeddables. Unlike Hibernate's dirty check, this runs no
+ * statements.
+ */
 final class Attributes {
 
     private enum Collections {
@@ -24,7 +27,7 @@ final class Attributes {
 
     private Attributes() {}
 
-    /** Compares a value with an earlier one. */
+    /** Compares a value with an earlier value of the same attribute. */
     static boolean isSame(Type type, @Nullable Object one, @Nullable Object other, SessionFactoryImplementor factory) {
         return isSame(type, one, other, factory, Collections.BY_IDENTITY);
     }
@@ -73,7 +76,7 @@ final class Attributes {
                 || (type instanceof BasicType<?> basic && Objects.deepEquals(stored(basic, one), stored(basic, other)));
     }
 
-    /** A flush leaves a replaced collection in the loaded state, but takes its role away. */
+    /** After a flush, a replaced collection remains in the loaded state but no longer has a role. */
     private static boolean isFlushedReplacement(@Nullable Object current, @Nullable Object earlier) {
         return (current == null || hasRole(current)) && !hasRole(earlier);
     }
@@ -82,12 +85,15 @@ final class Attributes {
         return value instanceof PersistentCollection<?> collection && collection.getRole() != null;
     }
 
-    /** Such an embeddable only groups other attributes of its entity, for example those of an {@code IdClass}. */
+    /** A virtual embeddable only groups other attributes of its entity, for example those of an {@code IdClass}. */
     private static boolean isVirtual(Type type) {
         return type instanceof ComponentType embeddable && embeddable.isEmbedded();
     }
 
-    /** Classes behind a converter or in a JSON column often lack {@code equals}. */
+    /**
+     * Returns the value as stored in the database, because converted types and JSON types often do not implement
+     * {@code equals}.
+     */
     @SuppressWarnings("unchecked")
     private static <T> Object stored(BasicType<T> type, Object value) {
         return type.getValueConverter() == null && HibernateVersions.isJson(type.getJdbcType())
@@ -95,7 +101,10 @@ final class Attributes {
                 : type.convertToRelationalValue(value);
     }
 
-    /** False for a lazy attribute of an enhanced entity, and for the hidden reference to the owner of a unidirectional collection. */
+    /**
+     * Returns false for an unfetched lazy attribute of an enhanced entity, and for the synthetic back reference to the
+     * owner of a unidirectional collection.
+     */
     static boolean isLoaded(@Nullable Object value) {
         return value != LazyPropertyInitializer.UNFETCHED_PROPERTY
                 && value != PropertyAccessStrategyBackRefImpl.UNKNOWN;

@@ -15,13 +15,16 @@ import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.SessionImplementor;
 
-/** Reads copies of a session's entities into a temporary session on the same connection: one statement for each type and for each collection attribute. */
+/**
+ * Loads copies of a session's entities into a temporary session on the same connection, using one statement per type
+ * and per collection attribute.
+ */
 final class CurrentRows implements AutoCloseable {
 
     private final SessionImplementor copies;
 
     CurrentRows(SessionImplementor session, Connection connection, int batchSize) {
-        // The public types, as the return types of their SPI counterparts differ between versions
+        // Use the public types, because the return types of their SPI counterparts differ between versions
         SessionFactory factory = session.getFactory();
         copies = (SessionImplementor) factory.withOptions()
                 .connection(connection)
@@ -50,7 +53,10 @@ final class CurrentRows implements AutoCloseable {
         }
     }
 
-    /** Tells the entities and their collections how they differ from the database. Changes nothing in their session. */
+    /**
+     * Compares the entities and their collections with the database and records the differences. Does not modify their
+     * session.
+     */
     void compare(List<LoadedEntity> ofOneType) {
         List<?> found = HibernateVersions.load(
                 copies,

@@ -9,7 +9,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.ClassUtils;
 
-/** Servers tell their drivers with each answer whether a transaction has begun. JDBC has no method for that, so each driver is asked in its own way. */
+/**
+ * Reads from the driver whether a transaction has begun, which servers report with every response. JDBC has no API for
+ * this, so each driver needs its own accessor.
+ */
 enum DriverStatus {
     POSTGRESQL(
             "org.postgresql.core.BaseConnection",
@@ -25,10 +28,10 @@ enum DriverStatus {
 
     private final @Nullable Class<?> type;
 
-    @SuppressWarnings("ImmutableEnumChecker") // from List.of
+    @SuppressWarnings("ImmutableEnumChecker") // immutable, created by List.of
     private final List<String> getters;
 
-    @SuppressWarnings("ImmutableEnumChecker") // without state
+    @SuppressWarnings("ImmutableEnumChecker") // stateless
     private final Predicate<Object> hasBegun;
 
     DriverStatus(String type, List<String> getters, Predicate<Object> hasBegun) {
@@ -38,7 +41,9 @@ enum DriverStatus {
         this.hasBegun = hasBegun;
     }
 
-    /** Returns false only if the driver knows that the transaction has run no statement. Costs no round trip. */
+    /**
+     * Returns false only if the driver knows that the transaction has not run any statement. Requires no round trip.
+     */
     static boolean mayHaveRunStatements(Connection connection) throws SQLException {
         for (DriverStatus driver : values()) {
             if (driver.type != null && connection.isWrapperFor(driver.type)) {
@@ -56,7 +61,7 @@ enum DriverStatus {
             }
             return hasBegun.test(value);
         } catch (ReflectiveOperationException | RuntimeException otherVersion) {
-            log.debug("The driver of {} does not tell whether its transaction has begun", this, otherVersion);
+            log.debug("Cannot determine from the {} driver whether its transaction has begun", this, otherVersion);
             return true;
         }
     }

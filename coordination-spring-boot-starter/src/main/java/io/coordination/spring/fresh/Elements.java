@@ -22,7 +22,7 @@ final class Elements {
     private final CollectionPersister persister;
     private final Type elementType;
 
-    /** Of the keys of a map, or the ids of a bag that has some. */
+    /** The type of a map's keys or of an id bag's identifiers. */
     private final @Nullable Type keyType;
 
     private final boolean isOrdered;
@@ -53,7 +53,7 @@ final class Elements {
         }
     }
 
-    @SuppressWarnings("removal") // The mapping model, which is to replace these types, cannot compare or copy values
+    @SuppressWarnings("removal") // The mapping model that will replace these types cannot compare or copy values
     Elements(PersistentCollection<?> collection, CollectionPersister persister) {
         this.persister = persister;
         this.elementType = persister.getElementType();
@@ -73,7 +73,7 @@ final class Elements {
         }
     }
 
-    /** The order counts only if the mapping has one. */
+    /** Element order matters only if the mapping is ordered. */
     boolean areSameAs(Elements other) {
         return isOrdered ? elements.equals(other.elements) : counts().equals(other.counts());
     }
@@ -84,7 +84,10 @@ final class Elements {
         return counts;
     }
 
-    /** Returns the elements with the entities of that session, as {@link PersistentCollection#injectLoadedState} takes them. */
+    /**
+     * Returns the elements with their entities resolved in the given session, in the form expected by
+     * {@link PersistentCollection#injectLoadedState}.
+     */
     List<@Nullable Object> copyTo(SessionImplementor session, Object owner) {
         if (elementType instanceof EntityType type) {
             loadMissing(
@@ -103,13 +106,16 @@ final class Elements {
         return state;
     }
 
-    /** Otherwise each new element would cost a statement, or be a proxy. */
+    /**
+     * Loads missing entities in one batch. Otherwise, each new element would need its own statement or would be a
+     * proxy.
+     */
     private void loadMissing(EntityPersister type, SessionImplementor session) {
         List<Object> ids = elements.stream()
                 .map(element -> element.value)
                 .filter(Objects::nonNull)
                 .map(entity -> type.getIdentifier(Hibernate.unproxy(entity), session))
-                // An id may contain entities, and becomes that of the loaded entity
+                // Copy the id, because it may contain entities and becomes the id of the loaded entity
                 .map(id -> type.getIdentifierType().replace(id, null, session, null, new IdentityHashMap<>()))
                 .filter(id ->
                         session.getPersistenceContextInternal().getEntity(session.generateEntityKey(id, type)) == null)

@@ -5,7 +5,10 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Re-reads or discards the data that a thread has cached before it got a lock. Exclude this class to switch that off, with its warnings. */
+/**
+ * Re-reads or discards the data that a thread cached before it acquired a lock. Exclude this class to disable the
+ * feature and its warnings.
+ */
 @AutoConfiguration
 @ConditionalOnClass(
         name = {

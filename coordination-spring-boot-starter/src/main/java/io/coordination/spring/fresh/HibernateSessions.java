@@ -13,20 +13,24 @@ import org.hibernate.engine.spi.SessionImplementor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the entities of a Hibernate session up to date. It compares them with their rows first, and touches only those that differ.
+ * Brings the entities of a Hibernate session up to date. Entities are first compared with their rows, and only those
+ * that differ are modified.
  *
- * <p>{@code Session.refresh} would not do: it costs a statement for each entity, cascades to changed entities, and detaches collections that the
- * application still refers to.
+ * <p>{@code Session.refresh} is not suitable: it runs one statement per entity, cascades to modified entities, and
+ * detaches collections that the application still references.
  */
 final class HibernateSessions {
 
-    /** The limits count entities and collection elements. The budget keeps a loop of locks in one growing session linear. */
+    /**
+     * The limits count entities and collection elements. The budget keeps the cost linear when locks are acquired in a
+     * loop within one growing session.
+     */
     private static final int ROWS_PER_LOCK = 1_000;
 
     private static final int BUDGET_PER_SESSION = 20_000;
     private static final int ROWS_PER_LOCK_BEYOND_BUDGET = 50;
 
-    /** PostgreSQL's code for a statement in a transaction that has failed. */
+    /** PostgreSQL's SQL state for a statement in an aborted transaction. */
     private static final String TRANSACTION_ABORTED = "25P02";
 
     private final StaleReadWarnings warnings;
@@ -34,12 +38,12 @@ final class HibernateSessions {
     private final SessionConnections connections = new SessionConnections();
     private final Map<SessionImplementor, History> histories = Collections.synchronizedMap(new WeakHashMap<>());
 
-    /** Used only by the thread of its session. */
+    /** Accessed only by the session's thread. */
     private static final class History {
         int budget = BUDGET_PER_SESSION;
         boolean isRefreshing;
 
-        /** Weak, as the listeners of a lease may refer to the session. */
+        /** A weak reference, because the listeners of a lease may reference the session. */
         WeakReference<@Nullable Lease> outermost = new WeakReference<>(null);
     }
 
@@ -60,7 +64,7 @@ final class HibernateSessions {
                 || context.isFlushing()
                 || context.getCascadeLevel() > 0
                 || !context.isLoadFinished()) {
-            // An entity listener asks for the lock, and Hibernate must not be re-entered
+            // An entity listener is acquiring the lock, and Hibernate must not be re-entered
             return;
         }
         Lease outermost = history.outermost.get();
@@ -74,7 +78,7 @@ final class HibernateSessions {
                 refresh(session, history, lease);
             }
         } catch (JDBCException failed) {
-            // A failed transaction can save nothing, and the locked work may begin a new one
+            // An aborted transaction cannot save anything, and the locked work may begin a new one
             if (!TRANSACTION_ABORTED.equals(failed.getSQLState())) {
                 throw session.getExceptionConverter().convert(failed);
             }
@@ -112,10 +116,10 @@ final class HibernateSessions {
                 selection.byType().forEach(ofOneType -> compare(rows, ofOneType, lease));
             }
             entities.forEach(LoadedEntity::update);
-            // Afterwards, as sets ask their elements for hash codes
+            // Update collections last, because sets depend on the hash codes of their elements
             entities.forEach(entity -> entity.collections().forEach(LoadedCollection::update));
         });
-        // A change under an outer lock is usual, and does harm only if the row has changed too
+        // Changes made under an outer lock are normal, and harmful only if the row has changed too
         boolean isOutermost = history.outermost.get() == lease;
         entities.stream()
                 .flatMap(entity -> isOutermost ? entity.pendingChanges() : entity.conflictingChanges())
@@ -129,7 +133,7 @@ final class HibernateSessions {
         } catch (JDBCException failed) {
             throw failed;
         } catch (RuntimeException unusualMapping) {
-            // The session is untouched, so the application works as it would without the comparison
+            // The session is unmodified, so the application behaves as it would without the comparison
             warnings.report(
                     StaleRead.NOT_READABLE, lease, ofOneType.get(0).persister().getEntityName(), unusualMapping);
         }

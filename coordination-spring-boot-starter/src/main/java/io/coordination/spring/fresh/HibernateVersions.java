@@ -11,17 +11,17 @@ import org.hibernate.type.descriptor.jdbc.JdbcType;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
-/** The calls that differ between Hibernate 6.6, which Spring Boot 3.5 has, and Hibernate 7. */
+/** Encapsulates the calls that differ between Hibernate 6.6 (Spring Boot 3.5) and Hibernate 7. */
 final class HibernateVersions {
 
-    /** Hibernate 7 came with Jakarta Persistence 3.2, which added this type. */
+    /** Hibernate 7 requires Jakarta Persistence 3.2, which added this type. */
     private static final boolean IS_6 =
             !ClassUtils.isPresent("jakarta.persistence.FindOption", HibernateVersions.class.getClassLoader());
 
     private HibernateVersions() {}
 
     /** Returns the entities in the order of the ids, with null for a missing row. Does not read the second-level cache. */
-    @SuppressWarnings("removal") // Called only in version 6
+    @SuppressWarnings("removal") // The deprecated method is called only on Hibernate 6
     static List<?> load(SessionImplementor session, Class<?> type, List<?> ids) {
         return IS_6
                 ? session.byMultipleIds(type)

@@ -15,7 +15,7 @@ import org.hibernate.type.CollectionType;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 
-/** A collection that a session has loaded before the lock. */
+/** A collection that a session loaded before the lock was acquired. */
 final class LoadedCollection {
 
     private final SessionImplementor session;
@@ -25,7 +25,7 @@ final class LoadedCollection {
     private final CollectionPersister persister;
     private final boolean isChanged;
 
-    /** Null unless the database has other elements. */
+    /** Null unless the elements in the database differ. */
     private @Nullable Elements currentElements;
 
     static boolean canBeStale(PersistenceContext context, PersistentCollection<?> collection, Object owner) {
@@ -61,7 +61,7 @@ final class LoadedCollection {
         return isChanged && !persister.isInverse();
     }
 
-    /** Returns the same collection in another session, loaded or not. */
+    /** Returns the corresponding collection in another session, which may be uninitialized. */
     PersistentCollection<?> counterpartIn(SessionImplementor other, Object ownerThere) {
         return (PersistentCollection<?>) type.getCollection(entry.getLoadedKey(), other, ownerThere, false);
     }
@@ -73,7 +73,9 @@ final class LoadedCollection {
         }
     }
 
-    /** The collection stays the same object but gets a new backing collection, so that a loop over the old elements can go on. */
+    /**
+     * Replaces the backing collection but keeps the wrapper, so that an iteration over the old elements can continue.
+     */
     void update() {
         if (currentElements == null) {
             return;
@@ -88,7 +90,9 @@ final class LoadedCollection {
         entry.postInitialize(collection, session);
     }
 
-    /** Hibernate's collections assert that they are filled only once, and the tests of applications run with assertions. */
+    /**
+     * Hibernate's collections assert that they are filled only once, and application tests run with assertions enabled.
+     */
     private void dropBackingCollection() {
         ReflectionUtils.doWithFields(
                 collection.getClass(),

@@ -17,7 +17,7 @@ import org.hibernate.engine.spi.Status;
 import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.type.Type;
 
-/** An entity that a session has loaded before the lock, and its loaded collections. */
+/** An entity that a session loaded before the lock was acquired, together with its loaded collections. */
 final class LoadedEntity {
 
     private enum Row {
@@ -36,7 +36,10 @@ final class LoadedEntity {
     private final boolean isChanged;
     private Row row = Row.SAME;
 
-    /** False for entities that are new, removed, locked, not loaded yet, known to be deleted, shared between sessions, or mere maps such as those of Envers. */
+    /**
+     * Returns false for entities that are new, removed, locked, not yet loaded, known to be deleted, shared between
+     * sessions, or represented as maps, as in Envers.
+     */
     static boolean canBeStale(SessionImplementor session, Object instance, EntityEntry entry) {
         EntityPersister persister = entry.getPersister();
         return (entry.getStatus() == Status.MANAGED || entry.getStatus() == Status.READ_ONLY)
@@ -48,7 +51,10 @@ final class LoadedEntity {
                 && session.getPersistenceContextInternal().getEntity(entry.getEntityKey()) == instance;
     }
 
-    /** The transaction has written or locked the row, so the entity may even be newer than the transaction's snapshot. */
+    /**
+     * Whether the transaction has written or locked the row, in which case the entity may even be newer than the
+     * transaction's snapshot.
+     */
     private static boolean hasDatabaseLock(EntityEntry entry) {
         return entry.getLockMode().greaterThan(LockMode.OPTIMISTIC_FORCE_INCREMENT);
     }
@@ -65,12 +71,15 @@ final class LoadedEntity {
                 collections.add(new LoadedCollection(session, type, collection));
             }
         });
-        // The version also protects the entity's own collections, and a new one would hide their conflict
+        // The version also protects the collections that the entity owns, so reloading it would hide a conflict on them
         this.isChanged = IntStream.range(0, types.length).anyMatch(i -> isSaved(i) && differsFromLoaded(i))
                 || (persister().isVersioned() && collections.stream().anyMatch(LoadedCollection::changesOwner));
     }
 
-    /** False for the inverse side of a one-to-one, and for columns that are not updatable. A flush leaves their loaded state as it is. */
+    /**
+     * Returns false for the inverse side of a one-to-one association and for columns that are not updatable. A flush
+     * does not change their loaded state.
+     */
     private boolean isSaved(int attribute) {
         return persister().getPropertyUpdateability()[attribute]
                 || types[attribute].isCollectionType()
@@ -100,7 +109,7 @@ final class LoadedEntity {
         return entry.getId();
     }
 
-    /** The caller may remove those that are not to be re-read. */
+    /** Returns the mutable list, so that the caller can remove collections that should not be re-read. */
     List<LoadedCollection> collections() {
         return collections;
     }
@@ -119,28 +128,28 @@ final class LoadedEntity {
         row = Row.DELETED;
     }
 
-    /** Names the entity and its collections, as far as they have changes that are not flushed. */
+    /** Describes the entity and its collections, if they have unflushed changes. */
     Stream<String> pendingChanges() {
         Stream<String> ofCollections =
                 collections.stream().filter(LoadedCollection::isChanged).map(each -> "The collection " + each.role());
         return isChanged && !hasDatabaseLock(entry)
-                ? Stream.concat(Stream.of("An entity " + entry.getEntityName()), ofCollections)
+                ? Stream.concat(Stream.of("An entity of type " + entry.getEntityName()), ofCollections)
                 : ofCollections;
     }
 
-    /** As {@link #pendingChanges}, if the row has changed too. */
+    /** Same as {@link #pendingChanges}, but only if the row has changed too. */
     Stream<String> conflictingChanges() {
         return row == Row.SAME ? Stream.empty() : pendingChanges();
     }
 
     void update() {
-        // An optimistic lock must still fail at the commit
+        // An optimistic lock must still fail on commit
         if (isChanged || entry.getLockMode().greaterThan(LockMode.READ)) {
             return;
         }
         if (row == Row.DELETED) {
-            // Without the holder a find asks the database. The entry stays: if the application changes
-            // the entity, the flush fails as usual, whereas the change of a detached entity would vanish.
+            // Without the holder, find() queries the database. The entry is kept so that the flush fails as usual if
+            // the application modifies the entity; changes to a detached entity would be lost silently.
             context.removeEntityHolder(entry.getEntityKey());
         } else if (row == Row.DIFFERENT) {
             int[] setByApplication = IntStream.range(0, types.length)
@@ -152,7 +161,7 @@ final class LoadedEntity {
         }
     }
 
-    /** Loads the row into the same instance. The session still knows the instance's collections, so they stay. */
+    /** Reloads the row into the same object. Its collections are preserved, because the session still tracks them. */
     private void reload() {
         EntityKey key = entry.getEntityKey();
         Object proxy = context.getProxy(key);
@@ -184,7 +193,7 @@ final class LoadedEntity {
         }
     }
 
-    /** For a row that was deleted after the comparison. */
+    /** Restores the entry if the row was deleted after the comparison. */
     private void restoreEntry() {
         context.addEntry(
                 instance,
@@ -199,7 +208,10 @@ final class LoadedEntity {
                 false);
     }
 
-    /** The application may still refer to an embeddable or another mutable value, and change the entity through it. */
+    /**
+     * Keeps the original embeddables and other mutable values if they are unchanged, because the application may still
+     * reference them and use them to modify the entity.
+     */
     private void keepEqualValues() {
         Object[] reloaded = persister().getValues(instance);
         for (int i = 0; i < types.length; i++) {

@@ -12,9 +12,9 @@ import org.springframework.aop.SpringProxy;
 import org.springframework.util.ClassUtils;
 
 /**
- * The method of the application that asks for a lock.
+ * The application method that acquires a lock.
  *
- * @param isProxied whether an annotation on the method asks, and not its code
+ * @param isProxied whether the lock is acquired by an annotation on the method rather than by its code
  */
 record LockingMethod(String name, boolean isProxied) {
 
@@ -32,7 +32,7 @@ record LockingMethod(String name, boolean isProxied) {
     }
 
     private static LockingMethod nearest(Stream<StackFrame> stack) {
-        // Between an advice and its proxy, code of the application is only another advice
+        // Application frames between an advice and its proxy belong to other advice
         boolean isInAdvice = false;
         for (Iterator<StackFrame> frames = stack.iterator(); frames.hasNext(); ) {
             StackFrame frame = frames.next();

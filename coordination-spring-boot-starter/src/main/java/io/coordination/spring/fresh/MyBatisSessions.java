@@ -5,7 +5,10 @@ import io.coordination.lock.LockedWorkListener;
 import org.mybatis.spring.SqlSessionHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Clears the caches of the thread's MyBatis sessions. They answer a repeated query with its first result, and hold no pending changes. */
+/**
+ * Clears the caches of the thread's MyBatis sessions. These caches return the first result for a repeated query, and
+ * hold no pending changes.
+ */
 final class MyBatisSessions implements LockedWorkListener {
 
     @Override

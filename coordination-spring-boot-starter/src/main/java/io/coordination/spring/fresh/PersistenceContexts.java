@@ -10,7 +10,9 @@ import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
-/** Finds the entity managers that open-in-view or a transaction has bound to the thread, and has their entities re-read. */
+/**
+ * Finds the entity managers that open-in-view or a transaction has bound to the thread, and re-reads their entities.
+ */
 final class PersistenceContexts implements LockedWorkListener {
 
     private final StaleReadWarnings warnings;
@@ -29,7 +31,7 @@ final class PersistenceContexts implements LockedWorkListener {
         if (resources.isEmpty()) {
             return;
         }
-        // A copy, as entity listeners may bind further resources
+        // Iterate over a copy, because entity listeners may bind more resources
         for (Object resource : List.copyOf(resources.values())) {
             EntityManager entities = resource instanceof EntityManagerHolder holder ? entityManager(holder) : null;
             if (entities == null || !entities.isOpen()) {

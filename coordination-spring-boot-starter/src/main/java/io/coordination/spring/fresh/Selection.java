@@ -10,7 +10,10 @@ import java.util.stream.Collectors;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.SessionImplementor;
 
-/** The entities and collections of a session that are re-read for one lock. If not all fit, those whose id is the lock's key come first, then the newest. */
+/**
+ * The entities and collections of a session that are re-read for one lock. If they exceed the limit, entities whose id
+ * equals the lock key take priority, followed by the most recently loaded.
+ */
 final class Selection {
 
     private final SessionImplementor session;
@@ -37,7 +40,9 @@ final class Selection {
         }
     }
 
-    /** The text of a composite id is the application's code, and might load entities. */
+    /**
+     * Compares only simple ids, because {@code toString} of a composite id is application code and might load entities.
+     */
     private static boolean isKey(Object id, String key) {
         return (id instanceof Number || id instanceof String || id instanceof UUID)
                 && id.toString().equals(key);

@@ -11,7 +11,10 @@ import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Lends the connection of a session, so that re-reading needs no second one, and leaves it as the session's next transaction expects it. */
+/**
+ * Borrows a session's connection so that re-reading does not need a second one, and leaves it in the state that the
+ * session's next transaction expects.
+ */
 final class SessionConnections {
 
     private final Map<SessionFactoryImplementor, Boolean> needsTransaction =
@@ -28,14 +31,15 @@ final class SessionConnections {
                 }
             });
         } finally {
-            // Returns the connection to the pool, unless the session is set to keep it
+            // Returns the connection to the pool, unless the session is configured to keep it
             session.afterOperation(true);
         }
     }
 
     /**
-     * In a pool without auto-commit, a read outside a transaction begins one in the database. Its snapshot would serve the locked work. The session's next
-     * transaction would continue and commit it, so committing it now saves nothing else.
+     * With a pool that disables auto-commit, a read outside a transaction implicitly begins one in the database, and
+     * the locked work would see its snapshot. The session's next transaction would continue and commit it anyway, so
+     * committing it now persists nothing extra.
      */
     static void endImplicitTransaction(SessionImplementor session) {
         if (isOutsideTransactions(session)) {
@@ -47,7 +51,7 @@ final class SessionConnections {
         }
     }
 
-    /** An open result set counts as a transaction, as a commit would close it. */
+    /** An open result set counts as a transaction, because a commit would close it. */
     private static boolean isOutsideTransactions(SessionImplementor session) {
         return !session.isTransactionInProgress()
                 && !TransactionSynchronizationManager.isActualTransactionActive()

@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Logs each kind of {@link StaleRead} once for each method. */
+/** Logs each kind of {@link StaleRead} once per method. */
 final class StaleReadWarnings {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
@@ -30,7 +30,7 @@ final class StaleReadWarnings {
         return state == LeaseState.HELD || state == LeaseState.AT_RISK;
     }
 
-    /** Must be called on the thread that has acquired the lease. */
+    /** Must be called on the thread that acquired the lease. */
     void report(StaleRead kind, Lease lease, Object detail) {
         report(kind, lease, detail, null);
     }
@@ -57,7 +57,10 @@ final class StaleReadWarnings {
         }
     }
 
-    /** Warns at the end of the caller's transaction, unless the locked work has suspended it: a new transaction has its own snapshot and entities. */
+    /**
+     * Logs the warning when the caller's transaction completes, unless the locked work suspended it: a new transaction
+     * has its own snapshot and entities.
+     */
     private static final class Deferred implements TransactionSynchronization {
 
         private final Topic topic;
@@ -73,7 +76,8 @@ final class StaleReadWarnings {
 
         @Override
         public void suspend() {
-            // The lease of an annotated method outlasts the method, so there it does not tell who suspends
+            // The lease of an annotated method outlives the method, so it does not show which code is suspending the
+            // transaction
             hasOwnTransaction = hasOwnTransaction
                     || (topic.method().isProxied()
                             ? topic.method().equals(LockingMethod.onThisThread())
@@ -87,7 +91,7 @@ final class StaleReadWarnings {
             }
         }
 
-        /** Spring keeps synchronizations in a set, so a loop of locks registers only one. */
+        /** Spring keeps synchronizations in a set, so acquiring locks in a loop registers only one. */
         @Override
         public boolean equals(@Nullable Object other) {
             return other instanceof Deferred deferred && topic.equals(deferred.topic);

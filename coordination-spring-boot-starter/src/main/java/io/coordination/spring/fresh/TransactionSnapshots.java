@@ -21,7 +21,7 @@ final class TransactionSnapshots implements LockedWorkListener {
 
     private final StaleReadWarnings warnings;
 
-    /** By source of connections, as asking a connection may cost a round trip. */
+    /** Cached per connection source, because querying a connection may cost a round trip. */
     private final Map<Object, Integer> defaultIsolations = Collections.synchronizedMap(new WeakHashMap<>());
 
     TransactionSnapshots(StaleReadWarnings warnings) {
@@ -34,7 +34,7 @@ final class TransactionSnapshots implements LockedWorkListener {
             return;
         }
         TransactionSynchronizationManager.getResourceMap().forEach((source, resource) -> {
-            // Other handles belong to JPA, and may take a connection from the pool when asked
+            // Other handles belong to JPA and may borrow a connection from the pool when accessed
             if (resource instanceof ConnectionHolder holder
                     && holder.getConnectionHandle() instanceof SimpleConnectionHandle handle) {
                 check(source, handle.getConnection(), lease);
@@ -57,11 +57,11 @@ final class TransactionSnapshots implements LockedWorkListener {
             }
         } catch (SQLException failed) {
             // The caller's next statement reports a broken connection or transaction
-            log.debug("The isolation of the transaction around the lock {} is unknown", lease.resource(), failed);
+            log.debug("Cannot determine the isolation level of the transaction around the lock {}", lease.resource(), failed);
         }
     }
 
-    /** Only its text tells that without taking a connection from the pool. */
+    /** Checks {@code toString}, which is the only way to find out without borrowing a connection from the pool. */
     private static boolean isUnusedLazyProxy(Connection connection) {
         return connection instanceof ConnectionProxy && connection.toString().startsWith("Lazy Connection proxy");
     }

@@ -1,4 +1,4 @@
-/** Lets locked work see the data that the previous holder committed, and warns where that is not possible. */
+/** Ensures that locked work sees the data committed by the previous holder, and warns where that is not possible. */
 @NullMarked
 package io.coordination.spring.fresh;
 

@@ -14,14 +14,15 @@ import org.springframework.scheduling.support.CronExpression;
 import org.springframework.util.StringUtils;
 
 /**
- * The times of a cron expression. An expression that runs in every hour follows the elapsed time. Any other one names times of the day, and has each
- * of them once a day: a time that a change of the clocks repeats counts at its first occurrence, and one that it skips counts at the change.
+ * Computes the fire times of a cron expression. An expression that matches every hour follows elapsed time. Any other
+ * expression specifies times of day, each of which fires once a day: a time repeated by a daylight saving transition
+ * fires at its first occurrence, and a skipped time fires at the transition.
  */
 public final class CronTimes {
 
     private CronTimes() {}
 
-    /** Creates the schedule. Its text has the zone only if the annotation names one. */
+    /** Creates the schedule. Its description includes the zone only if the annotation specifies one. */
     public static Schedule.Cron of(String expression, @Nullable ZoneId namedZone, ZoneId defaultZone) {
         CronExpression cron = CronExpression.parse(expression);
         ZoneId zone = namedZone == null ? defaultZone : namedZone;
@@ -42,7 +43,7 @@ public final class CronTimes {
                 .allMatch(hour -> midnight.plusHours(hour + 1L).equals(hours.next(midnight.plusHours(hour))));
     }
 
-    /** Each search stays within one offset, so a change of the clocks neither adds nor drops a time. */
+    /** Each search stays within one UTC offset, so a transition neither adds nor drops a fire time. */
     private static @Nullable Instant elapsed(CronExpression cron, ZoneId zone, Instant after) {
         Instant from = after.truncatedTo(ChronoUnit.SECONDS);
         while (true) {

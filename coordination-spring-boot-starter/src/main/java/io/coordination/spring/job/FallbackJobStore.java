@@ -17,12 +17,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps jobs in the memory of this instance while the database has no table for them, so that an application without that migration keeps working. */
+/**
+ * Keeps jobs in this instance's memory while the database has no table for them, so that an application without that
+ * migration keeps working.
+ */
 public final class FallbackJobStore implements JobStore {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.job");
 
-    /** Each failed statement is an error in the log of the database. */
+    /** Checks are infrequent, because each failed statement logs an error in the database. */
     private static final long CHECK_EVERY = Duration.ofMinutes(1).toNanos();
 
     private final JdbcJobStore database;
@@ -51,7 +54,7 @@ public final class FallbackJobStore implements JobStore {
             if (warning.get() != null) {
                 database.checkWrites();
                 warning.set(null);
-                log.info("The table of scheduled jobs is there now. Each tick runs on one instance.");
+                log.info("The table for scheduled jobs is now available. Each tick runs on one instance.");
             }
             return rows;
         } catch (UnusableTableException missing) {

@@ -23,15 +23,16 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
 
 /**
- * Follows the scheduler's call of a job to another thread, and into a publisher. Its advice goes right behind that of {@code @Async} and before all other
- * advice, so that a retry belongs to the same run, and a skipped call is noticed. An order cannot express that place.
+ * Propagates the scheduler's call of a job to another thread or into a publisher. Its advice is placed directly after
+ * the {@code @Async} advice and before all other advice, so that a retry belongs to the same run and a skipped call is
+ * detected. An advice order cannot express this position.
  */
 public final class JobAdvicePostProcessor implements BeanPostProcessor {
 
     private static final List<String> LOCKS =
             List.of(SchedulerLock.class.getName(), "net.javacrumbs.shedlock.spring.annotation.SchedulerLock");
 
-    /** Shared, because Spring reuses the class of a proxy only if the pointcuts are equal. */
+    /** Shared, because Spring reuses a proxy class only if the pointcuts are equal. */
     private static final Pointcut POINTCUT = new StaticMethodMatcherPointcut() {
         @Override
         public boolean matches(Method method, Class<?> targetClass) {
@@ -47,7 +48,7 @@ public final class JobAdvicePostProcessor implements BeanPostProcessor {
 
     private final Supplier<ScheduledCalls> calls;
 
-    /** The calls are asked for when the first job is called. */
+    /** Creates the post-processor. The supplier is not used until the first job is called. */
     public JobAdvicePostProcessor(Supplier<ScheduledCalls> calls) {
         this.calls = calls;
     }

@@ -7,17 +7,17 @@ import org.jspecify.annotations.Nullable;
 public interface JobFinder {
 
     /**
-     * The lock and the settings of a job.
+     * The lock and settings of a job.
      *
-     * @param lock the name of the lock, and the key in brackets if it has one
+     * @param lock the lock name, followed by the key in brackets if there is one
      * @param hasMinimumHold whether the lock may stay busy long after a run
      */
     record Job(String lock, JobSettings settings, boolean hasMinimumHold) {}
 
-    /** Returns null if the method is no job of this kind. */
+    /** Returns null if the method is not a job of this kind. */
     @Nullable
     Job find(ScheduledMethod method);
 
-    /** {@return whether the application may have such jobs, also in beans that are created later} */
+    /** {@return whether the application may have such jobs, including in beans that are created later} */
     boolean expectsJobs();
 }

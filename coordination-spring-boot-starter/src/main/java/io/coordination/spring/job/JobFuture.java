@@ -9,7 +9,10 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** The schedule of a job, as Spring sees it. It ends only by being cancelled, which does not interrupt a run. */
+/**
+ * The future that represents a job's schedule to Spring. It completes only through cancellation, which does not
+ * interrupt a run.
+ */
 final class JobFuture extends CompletableFuture<Object> implements ScheduledFuture<Object> {
 
     private final Supplier<Optional<Instant>> nextRun;

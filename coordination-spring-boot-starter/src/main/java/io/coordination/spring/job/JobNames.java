@@ -5,21 +5,27 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Names the jobs of an instance. A job has the name of its lock. If several methods share a lock, each is a job of its own. Safe for any thread. */
+/**
+ * Assigns names to the jobs of an instance. A job is named after its lock. If several methods share a lock, each is a
+ * separate job. Thread-safe.
+ */
 final class JobNames {
 
     private final Map<String, Set<ScheduledMethod>> byLock = new HashMap<>();
     private final Map<ScheduledMethod, String> names = new HashMap<>();
     private final Map<ScheduledMethod, Integer> schedules = new HashMap<>();
 
-    /** Announces the methods that are known at the start, so that the first one of a shared lock is named as the others are. */
+    /**
+     * Registers a method that is known at startup, so that all methods sharing a lock, including the first, are named
+     * consistently.
+     */
     void announce(String lock, ScheduledMethod method) {
         synchronized (this) {
             byLock.computeIfAbsent(lock, key -> new HashSet<>()).add(method);
         }
     }
 
-    /** Returns the name of the job for one schedule, which needs a {@link #release}. */
+    /** Returns the job name for one schedule. Each call must be paired with {@link #release}. */
     String take(String lock, ScheduledMethod method) {
         synchronized (this) {
             announce(lock, method);
@@ -34,7 +40,10 @@ final class JobNames {
         }
     }
 
-    /** The name is free after the last schedule, for example for the bean that replaces one in a refresh. */
+    /**
+     * Frees the name once its last schedule is released, for example so that a replacement bean can reuse it after a
+     * refresh.
+     */
     void release(String lock, ScheduledMethod method) {
         synchronized (this) {
             if (schedules.merge(method, -1, Integer::sum) == 0) {

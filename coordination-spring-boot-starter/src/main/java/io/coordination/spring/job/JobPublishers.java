@@ -9,12 +9,18 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.FluxOperator;
 import reactor.core.publisher.Mono;
 
-/** Follows the Mono or Flux of a scheduled method. Spring calls such a method once, and subscribes for each tick. Loaded only if Reactor is present. */
+/**
+ * Tracks the Mono or Flux of a scheduled method. Spring calls such a method once and subscribes on each tick. Loaded
+ * only if Reactor is present.
+ */
 final class JobPublishers {
 
     private JobPublishers() {}
 
-    /** Puts the scheduler's call into the context of a subscription. The task of Spring has only the publisher, and is recognized by this operator. */
+    /**
+     * Puts the scheduler's call into the subscriber context. This operator also identifies Spring's task, which holds
+     * only the publisher.
+     */
     private static final class Marked extends FluxOperator<Object, Object> {
 
         private final ScheduledMethod method;
@@ -44,7 +50,7 @@ final class JobPublishers {
     static Object mark(Object publisher, ScheduledMethod method, ScheduledCalls calls) {
         ReactiveAdapter kind = ReactiveAdapterRegistry.getSharedInstance().getAdapter(publisher.getClass());
         if (kind == null) {
-            // Advice may answer for a suspending function with a plain value
+            // Advice may return a plain value for a suspending function
             return publisher;
         }
         Flux<Object> marked = new Marked(Flux.from(kind.toPublisher(publisher)), method, calls);

@@ -13,7 +13,10 @@ import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 
-/** Stands between {@code @Scheduled} and the scheduler of the application. It takes the schedules of jobs, and passes all other tasks on. */
+/**
+ * Decorates the application's scheduler for {@code @Scheduled} tasks. It handles the schedules of jobs and delegates
+ * all other tasks.
+ */
 public final class JobTaskScheduler implements TaskScheduler {
 
     private final TaskScheduler scheduler;
@@ -24,7 +27,10 @@ public final class JobTaskScheduler implements TaskScheduler {
         this.jobs = jobs;
     }
 
-    /** Returns a configurer that wraps the scheduler which earlier ones have set. It leaves an application without jobs alone. */
+    /**
+     * Returns a configurer that wraps the scheduler set by earlier configurers. It has no effect on an application
+     * without jobs.
+     */
     public static SchedulingConfigurer configurer(JobTasks jobs) {
         return registrar -> {
             if (jobs.areExpected()) {
@@ -75,7 +81,10 @@ public final class JobTaskScheduler implements TaskScheduler {
                 .orElseGet(() -> scheduler.scheduleWithFixedDelay(task, delay));
     }
 
-    /** An interval of more than a year is a way to say "once at each start", and such an initial delay a way to say "never". */
+    /**
+     * Leaves very long schedules to Spring: an interval of more than a year is commonly used to mean "once per
+     * startup", and such an initial delay to mean "never".
+     */
     private Optional<ScheduledFuture<?>> addInterval(
             Runnable task, Instant start, Duration interval, Function<Duration, Schedule> schedule) {
         Duration initialDelay = Duration.between(getClock().instant(), start);

@@ -28,12 +28,15 @@ import org.springframework.scheduling.support.CronTrigger;
 import org.springframework.util.StringUtils;
 import org.springframework.util.StringValueResolver;
 
-/** Registers the tasks of {@code @Scheduled} that are jobs, and runs their firings on the scheduler of the application. */
+/** Registers the {@code @Scheduled} tasks that are jobs, and runs their firings on the application's scheduler. */
 public final class JobTasks {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.job");
 
-    /** A scheduler whose clock is further from that of the machine was set to another date on purpose. */
+    /**
+     * A scheduler whose clock differs from the system clock by more than this is assumed to have been set to another
+     * date deliberately.
+     */
     private static final Duration LARGEST_SKEW = Duration.ofHours(1);
 
     private final Supplier<List<JobFinder>> finders;
@@ -44,7 +47,7 @@ public final class JobTasks {
 
     private record Found(ScheduledMethod method, JobFinder.Job job) {}
 
-    /** The finders are asked for when Spring begins to schedule. */
+    /** Creates an instance. The finders are not resolved until Spring starts scheduling. */
     public JobTasks(
             Supplier<List<JobFinder>> finders,
             JobRegistry registry,
@@ -60,7 +63,7 @@ public final class JobTasks {
         return finders.get().stream().anyMatch(JobFinder::expectsJobs);
     }
 
-    /** Takes note of the tasks that are known at the start, before any of them is added. */
+    /** Registers the names of the tasks that are known at startup, before any of them is added. */
     void announce(ScheduledTaskRegistrar registrar) {
         Stream.of(registrar.getCronTaskList(), registrar.getFixedRateTaskList(), registrar.getFixedDelayTaskList())
                 .flatMap(List::stream)
@@ -79,7 +82,7 @@ public final class JobTasks {
                         .orElse(null);
     }
 
-    /** Returns null if the task is no job. */
+    /** Returns null if the task is not a job. */
     @Nullable
     ScheduledFuture<?> addCron(Runnable task, Trigger trigger, TaskScheduler scheduler) {
         Found found = find(task);
@@ -95,14 +98,17 @@ public final class JobTasks {
         return add(found, task, schedule, Duration.ZERO, scheduler);
     }
 
-    /** Returns null if the task is no job. */
+    /** Returns null if the task is not a job. */
     @Nullable
     ScheduledFuture<?> addInterval(Runnable task, Schedule schedule, Duration initialDelay, TaskScheduler scheduler) {
         Found found = find(task);
         return found == null ? null : add(found, task, schedule, initialDelay, scheduler);
     }
 
-    /** Only a trigger learns the clock of the scheduler that Spring chooses for a task. This one never fires. */
+    /**
+     * Only a trigger can see the clock of the scheduler that Spring selects for a task, so this schedules a trigger
+     * that never fires.
+     */
     private static Clock clockOf(Runnable task, TaskScheduler scheduler) {
         AtomicReference<Clock> clock = new AtomicReference<>(scheduler.getClock());
         Object unused = scheduler.schedule(new Dispatched(task, () -> {}), context -> {
@@ -112,7 +118,10 @@ public final class JobTasks {
         return Objects.requireNonNull(clock.get());
     }
 
-    /** A trigger does not tell its zone, but is equal to one with the same zone. Returns null for the default zone. */
+    /**
+     * A trigger does not expose its zone, so the zone is found by comparing triggers. Returns null for the default
+     * zone.
+     */
     private @Nullable ZoneId zoneOf(CronTrigger trigger, ScheduledMethod method) {
         return AnnotatedElementUtils.getMergedRepeatableAnnotations(method.method(), Scheduled.class, Schedules.class)
                 .stream()
@@ -128,7 +137,7 @@ public final class JobTasks {
             Found found, Runnable task, Schedule schedule, Duration initialDelay, TaskScheduler scheduler) {
         String lock = found.job.lock();
         String name = names.take(lock, found.method);
-        // Jobs that share a lock take turns
+        // Jobs that share a lock wait for each other
         JobSettings settings = found.job.settings().withWaitsForLock(!name.equals(lock) && !found.job.hasMinimumHold());
         JobRegistry.Registration registration = registry.add(name, settings, schedule, initialDelay, firing -> {
             Runnable run = () -> {
@@ -136,10 +145,10 @@ public final class JobTasks {
                     calls.run(new ScheduledCall(found.method, lock, firing, registry), task);
                 }
             };
-            // A time in the past means "now" by any clock
+            // A time in the past runs the task immediately, whatever the scheduler's clock
             Object unused = scheduler.schedule(new Dispatched(task, run), Instant.EPOCH);
         });
-        log.debug("{} is the job {}, with the schedule {}", found.method, name, schedule.text());
+        log.debug("Registered {} as the job {} with the schedule {}", found.method, name, schedule.text());
         JobFuture future = new JobFuture(() -> registry.status(name).map(JobStatus::nextRun));
         Object unused = future.whenComplete((never, cancelled) -> {
             registration.cancel();
@@ -148,7 +157,7 @@ public final class JobTasks {
         return future;
     }
 
-    /** Runs on the scheduler that the annotation of a task names. */
+    /** A task that runs on the scheduler named by the original task's annotation. */
     private record Dispatched(Runnable task, Runnable action) implements SchedulingAwareRunnable {
 
         @Override

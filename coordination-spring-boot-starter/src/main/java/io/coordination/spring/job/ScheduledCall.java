@@ -19,12 +19,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
 
 /**
- * One call of a job by the scheduler, on its way through the advice of the method. Outer advice may retry it or pass it to another thread, and the
- * method may end after it has returned. The firing ends when all of that has. Safe for any thread.
+ * One invocation of a job by the scheduler, as it passes through the method's advice. Outer advice may retry it or hand
+ * it to another thread, and the method may complete asynchronously. The firing ends when all of this work has finished.
+ * Thread-safe.
  */
 public final class ScheduledCall {
 
-    /** The attribute of an invocation that has its call. */
+    /** The invocation attribute that holds the call. */
     private static final String ATTRIBUTE = ScheduledCall.class.getName();
 
     private static final int MAXIMUM_CAUSES = 20;
@@ -39,7 +40,7 @@ public final class ScheduledCall {
     private final JobRegistry registry;
     private final CompletableFuture<@Nullable Void> stored = new CompletableFuture<>();
 
-    /** The scheduler's own call, and the attempts that have not finished. */
+    /** Counts the scheduler's own call and the unfinished attempts. */
     private int open = 1;
 
     private boolean isInside;
@@ -66,8 +67,8 @@ public final class ScheduledCall {
     }
 
     /**
-     * Begins an attempt, which needs {@link #leave} and {@link #finish}, and attaches this call to the invocation. Returns false for another method, and for
-     * a call that the job itself makes.
+     * Begins an attempt and attaches this call to the invocation. The attempt must be ended with {@link #leave} and
+     * {@link #finish}. Returns false for a different method and for a call made by the job itself.
      */
     public boolean enter(MethodInvocation invocation) {
         boolean isAttempt = method.equals(ScheduledMethod.of(invocation)) && enter();
@@ -90,7 +91,7 @@ public final class ScheduledCall {
         }
     }
 
-    /** Claims the tick at the first attempt, which blocks. Returns null if the call must be skipped. */
+    /** Claims the tick on the first attempt, which blocks. Returns null if the call must be skipped. */
     public @Nullable JobTick begin(Hold hold) {
         JobTick claimed = claim(hold);
         if (!isReactive) {
@@ -99,7 +100,7 @@ public final class ScheduledCall {
         return claimed;
     }
 
-    /** A subscription may be cancelled before or during the claim. The firing then ends after it. */
+    /** A subscription may be canceled before or during the claim. In that case, the firing ends after the claim. */
     private @Nullable JobTick claim(Hold hold) {
         synchronized (this) {
             if (hasBegun || open == 0) {
@@ -119,7 +120,9 @@ public final class ScheduledCall {
         }
     }
 
-    /** Makes a tick that of the calling thread, for a coroutine. Returns the action that undoes this. */
+    /**
+     * Binds a tick to the calling thread, for use by a coroutine. Returns an action that restores the previous tick.
+     */
     public Runnable attach(JobTick claimed) {
         JobTick before = registry.currentTick().orElse(null);
         registry.setCurrentTick(claimed);
@@ -131,21 +134,24 @@ public final class ScheduledCall {
         return firing.isClaimed();
     }
 
-    /** The method does not run in this attempt, because it has not got its lock. */
+    /** Records that the method does not run in this attempt because its lock was not acquired. */
     public void refused(Reason reason) {
         synchronized (this) {
             refusal = reason == Reason.BUSY ? NotRun.LOCK_BUSY : NotRun.LOCK_UNAVAILABLE;
         }
     }
 
-    /** The loss of the lease does not keep this attempt from doing its work, so the tick is not retried because of it. */
+    /**
+     * Records that this attempt does its work even if the lease is lost, so that a loss does not cause the tick to be
+     * retried.
+     */
     public void workIsDone() {
         synchronized (this) {
             isWorkDone = true;
         }
     }
 
-    /** The method has returned, or its publisher has ended. */
+    /** Records that the method has returned or its publisher has terminated. */
     public void leave() {
         if (!isReactive) {
             registry.setCurrentTick(null);
@@ -155,7 +161,7 @@ public final class ScheduledCall {
         }
     }
 
-    /** The attempt has ended, and has released its lock. */
+    /** Records that the attempt has ended and released its lock. */
     public void finish(@Nullable Throwable failure) {
         synchronized (this) {
             if (!hasBegun) {
@@ -179,7 +185,7 @@ public final class ScheduledCall {
         return failure != null && hasLostLease && !isWorkDone ? new Ending.Aborted(failure) : new Ending.Ran(failure);
     }
 
-    /** The scheduler's call has thrown an exception. The adapter for ShedLock does not see it. */
+    /** Records an exception thrown by the scheduler's call, which the ShedLock adapter does not see. */
     void failed(Throwable failure) {
         synchronized (this) {
             if (ending instanceof Ending.Ran ran && ran.failure() == null) {
@@ -188,14 +194,14 @@ public final class ScheduledCall {
         }
     }
 
-    /** Keeps the firing open until a further {@link #release}. */
+    /** Keeps the firing open until a matching {@link #release}. */
     void retain() {
         synchronized (this) {
             open++;
         }
     }
 
-    /** Returns whether that has ended the firing. */
+    /** Returns whether this release ended the firing. */
     boolean release() {
         Ending last;
         synchronized (this) {
@@ -208,7 +214,7 @@ public final class ScheduledCall {
         return true;
     }
 
-    /** Completes after the end of the firing, when the store has it or has failed. */
+    /** Completes after the firing has ended and its outcome has been stored, or storing has failed. */
     CompletableFuture<@Nullable Void> stored() {
         return stored;
     }

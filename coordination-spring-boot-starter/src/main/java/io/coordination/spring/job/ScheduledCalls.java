@@ -13,23 +13,26 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the advice of a job whether a call comes from the scheduler. Safe for any thread. */
+/** Lets the advice of a job determine whether a call comes from the scheduler. Thread-safe. */
 public final class ScheduledCalls {
 
-    /** The thread waits for the store, so that a shutdown that waits for the job does not lose its outcome. */
+    /** How long the thread waits for the store, so that a shutdown that waits for the job does not lose its outcome. */
     private static final Duration STORE_TIMEOUT = Duration.ofSeconds(2);
 
-    /** An executor may drop a call. One that arrives later counts as a direct call. */
+    /** An executor may drop a call. A call that arrives after this timeout counts as a direct call. */
     private static final Duration ASYNC_TIMEOUT = Duration.ofMinutes(10);
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.job");
 
     private final ThreadLocal<ScheduledCall> onThread = new ThreadLocal<>();
 
-    /** Calls of {@code @Async} methods that have not arrived. A direct call may take the place of one, which then takes its place in turn. */
+    /**
+     * Calls of {@code @Async} methods that have not yet reached the executor's thread. A direct call may be mistaken
+     * for a pending call, which then runs as the direct call instead.
+     */
     private final Map<ScheduledCall, CompletableFuture<Boolean>> underway = new ConcurrentHashMap<>();
 
-    /** Runs the task of Spring on the thread of the scheduler. */
+    /** Runs Spring's task on the scheduler thread. */
     void run(ScheduledCall call, Runnable task) {
         if (call.method.isAsync()) {
             expect(call);
@@ -83,14 +86,14 @@ public final class ScheduledCalls {
         } catch (InterruptedException interrupted) {
             isInterrupted = true;
         } catch (ExecutionException | TimeoutException slow) {
-            log.debug("The outcome of {} is stored in the background", call.method, slow);
+            log.debug("The outcome of {} will be stored in the background", call.method, slow);
         }
         if (isInterrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Goes on with the scheduler's call of an {@code @Async} method, on the thread of the executor. */
+    /** Resumes the scheduler's call of an {@code @Async} method on the executor's thread. */
     @Nullable
     Object resume(ScheduledMethod method, MethodInvocation invocation) throws Throwable {
         ScheduledCall call = method.equals(methodOnThread()) ? null : arrive(method);
@@ -122,7 +125,7 @@ public final class ScheduledCalls {
         return null;
     }
 
-    /** The scheduler's call of this method on the calling thread; null if there is none. */
+    /** Returns the scheduler's call of this method on the calling thread, or null if there is none. */
     @Nullable
     ScheduledCall onThread(ScheduledMethod method) {
         return method.equals(methodOnThread()) ? onThread.get() : null;
@@ -134,7 +137,7 @@ public final class ScheduledCalls {
         return call != null && call.enter(invocation) ? call : null;
     }
 
-    /** As {@link #enter(MethodInvocation)}, for advice that knows only the name of the lock. */
+    /** Same as {@link #enter(MethodInvocation)}, for advice that knows only the lock name. */
     public @Nullable ScheduledCall enter(String lock) {
         ScheduledCall call = onThread.get();
         return call != null && call.lock.equals(lock) && call.enter() ? call : null;

@@ -13,10 +13,10 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.ClassUtils;
 
 /**
- * A method with {@code @Scheduled}.
+ * A method annotated with {@code @Scheduled}.
  *
  * @param target the bean behind all proxies
- * @param method of the class of the target
+ * @param method the method of the target class
  */
 public record ScheduledMethod(Object target, Method method) {
 
@@ -37,13 +37,13 @@ public record ScheduledMethod(Object target, Method method) {
         return ClassUtils.getUserClass(AopUtils.getTargetClass(target));
     }
 
-    /** Whether the call goes on in another thread before it takes its lock. */
+    /** Whether the call continues on another thread before it acquires its lock. */
     boolean isAsync() {
         return AnnotatedElementUtils.hasAnnotation(method, Async.class)
                 || AnnotatedElementUtils.hasAnnotation(targetClass(), Async.class);
     }
 
-    /** {@return whether Spring subscribes to the method, instead of calling it for each tick} */
+    /** {@return whether Spring subscribes to the method's result on each tick instead of calling the method} */
     public boolean isReactive() {
         return KotlinDetector.isSuspendingFunction(method)
                 || Set.of("reactor.core.publisher.Mono", "reactor.core.publisher.Flux", "kotlinx.coroutines.flow.Flow")

@@ -12,10 +12,13 @@ import org.springframework.scheduling.support.ScheduledTaskObservationContext;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** Finds the method behind a task of Spring's scheduling. Spring wraps it in classes that have no accessors, so this reads their fields. */
+/**
+ * Finds the method behind a scheduled Spring task. Spring wraps the method in classes without accessors, so their
+ * fields are read reflectively.
+ */
 public final class SpringTasks {
 
-    /** The wrapper of every task, and the task of a reactive method. */
+    /** The class names of the wrapper around every task and of the task for a reactive method. */
     public static final List<String> WRAPPERS = List.of(
             "org.springframework.scheduling.config.Task$OutcomeTrackingRunnable",
             "org.springframework.scheduling.annotation.ScheduledAnnotationReactiveSupport$SubscribingRunnable");
@@ -41,7 +44,10 @@ public final class SpringTasks {
         return marked != null ? marked : coroutineOf(task);
     }
 
-    /** The publisher of a coroutine hides its source. Only the lambda that describes the task for observations has the bean. */
+    /**
+     * The publisher of a coroutine hides its source. The bean is reachable only through the lambda that supplies the
+     * task's observation context.
+     */
     private static @Nullable ScheduledMethod coroutineOf(Runnable task) {
         if (!(field(task, "contextSupplier") instanceof Supplier<?> lambda
                 && lambda.get() instanceof ScheduledTaskObservationContext described

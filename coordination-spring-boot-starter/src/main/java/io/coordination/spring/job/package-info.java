@@ -1,4 +1,4 @@
-/** Connects the {@code @Scheduled} methods of Spring to the jobs of the core. Not for applications. */
+/** Connects Spring's {@code @Scheduled} methods to the jobs of the core module. For internal use only. */
 @NullMarked
 package io.coordination.spring.job;
 
