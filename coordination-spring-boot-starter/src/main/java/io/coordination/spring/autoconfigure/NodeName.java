@@ -12,14 +12,18 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.StringUtils;
 
 /**
- * The node id, with the lock by which {@link HostNames} keeps it from other copies on this machine.
+ * The node id, together with the file lock that {@link HostNames} uses to reserve it against other instances on this
+ * machine.
  *
- * @param lock null if it holds no number
+ * @param lock the file lock, or null if no number is reserved
  */
 record NodeName(String name, @Nullable FileLock lock) implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(NodeName.class);
 
-    /** The environment first: containers have the name there, and the resolver may wait for a DNS server. */
+    /**
+     * Returns the host name. The environment is checked first, because containers provide the name there and the
+     * resolver may block on a DNS server.
+     */
     static String ofThisMachine(Map<String, String> environment) {
         for (String variable : List.of("HOSTNAME", "COMPUTERNAME")) {
             String name = environment.get(variable);
@@ -41,7 +45,7 @@ record NodeName(String name, @Nullable FileLock lock) implements AutoCloseable {
                 lock.release();
             }
         } catch (IOException failure) {
-            log.debug("The node id {} stays locked until this process ends", name, failure);
+            log.debug("Failed to release the node id {}; it stays locked until this process exits", name, failure);
         }
     }
 }

@@ -4,7 +4,7 @@ import javax.sql.DataSource;
 import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 
-/** Whether there is one data source, or a property names one. */
+/** Matches if there is a single data source candidate, or if a property names the data source. */
 final class OneDataSource extends AnyNestedCondition {
 
     OneDataSource() {

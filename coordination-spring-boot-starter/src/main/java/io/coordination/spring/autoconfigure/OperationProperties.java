@@ -13,30 +13,35 @@ import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The properties under {@code coordination.operations}: the executor, and the defaults of operations.
+ * The properties under {@code coordination.operations}, which configure the executor and the defaults for operations.
  *
- * @param concurrency Number of operations that run at a time. Of more than one, one turn is kept for critical operations.
- * @param queueCapacity Number of operations that may wait for their turn or for others.
- * @param reservedForCritical Places of the queue that only critical operations get. A tenth by default.
- * @param whenFull Whether a full queue rejects the operation, lets the caller wait, or evicts one of lower priority.
- * @param offerTimeout How long a caller waits for room, with when-full=wait.
- * @param agingInterval Waiting time that is worth one level of priority; 0 makes priorities strict.
- * @param rememberedIds Number of ended operations whose ids are remembered for dependencies.
- * @param rememberFor How long the ids of operations that are over are remembered.
- * @param stallThreshold Time after which queued operations that do not move are reported.
- * @param priority How urgent an operation is.
- * @param timeout How long the body of an operation may take from its turn, at most 365 days; it cannot be 0.
- * @param queueTimeout How long the turn of an operation may take to come; it cannot be 0. Without limit by default.
- * @param deadline How long an operation may take from its submission to the end of its body; it cannot be 0. Without limit by default.
+ * @param concurrency Maximum number of operations that run concurrently. If greater than one, one slot is reserved for
+ *     critical operations.
+ * @param queueCapacity Maximum number of operations that may wait for their turn or for other operations.
+ * @param reservedForCritical Number of queue slots reserved for critical operations. Defaults to a tenth of the
+ *     capacity.
+ * @param whenFull Whether a full queue rejects the operation, blocks the caller, or evicts an operation of lower
+ *     priority.
+ * @param offerTimeout Maximum time a caller waits for queue capacity with when-full=wait.
+ * @param agingInterval Waiting time after which an operation gains one priority level; 0 makes priorities strict.
+ * @param rememberedIds Number of finished operations whose ids are retained for resolving dependencies.
+ * @param rememberFor How long the ids of finished operations are retained.
+ * @param stallThreshold Time after which queued operations that make no progress are reported.
+ * @param priority Default priority of an operation.
+ * @param timeout Maximum time the body of an operation may take, measured from the start of its turn. Must not be 0 or
+ *     exceed 365 days.
+ * @param queueTimeout Maximum time an operation may wait for its turn. Must not be 0. Unlimited by default.
+ * @param deadline Maximum time from the submission of an operation to the end of its body. Must not be 0. Unlimited by
+ *     default.
  * @param interrupt Whether cancellation interrupts the body.
- * @param cancelGrace How long a cancelled body may still run before it counts as abandoned.
+ * @param cancelGrace How long a cancelled body may keep running before it is considered abandoned.
  * @param onAbandoned Whether an abandoned body keeps its slot and key, only its key, or neither.
- * @param retries How often a body that threw is tried again in the same turn.
- * @param retryBackoff Pause before the first retry, doubled before each further one; 0 for none.
- * @param rollbackTimeout How long one rollback may take, with all its attempts; it cannot be 0.
- * @param rollbackAttempts How often a rollback that throws is tried in all.
- * @param shutdown What happens when the application closes.
- * @param durable The journal of durable operations.
+ * @param retries Number of times a body that throws an exception is retried within the same turn.
+ * @param retryBackoff Delay before the first retry, doubled for each further retry; 0 for no delay.
+ * @param rollbackTimeout Maximum duration of one rollback, including all its attempts. Must not be 0.
+ * @param rollbackAttempts Total number of attempts for a rollback that throws an exception.
+ * @param shutdown Behavior when the application shuts down.
+ * @param durable Settings for the journal of durable operations.
  */
 public record OperationProperties(
         @DefaultValue("1") int concurrency,
@@ -65,7 +70,7 @@ public record OperationProperties(
     @ConstructorBinding
     public OperationProperties {}
 
-    /** With the defaults of durable operations. */
+    /** Creates properties with the default settings for durable operations. */
     public OperationProperties(
             int concurrency,
             int queueCapacity,
@@ -113,20 +118,20 @@ public record OperationProperties(
                 DurableOperationProperties.DEFAULTS);
     }
 
-    /** The name of the executor in meters and in names of threads. */
+    /** The name of the executor in meters and thread names. */
     static final String EXECUTOR_NAME = "operations";
 
     /**
-     * The policy for operations when the application closes.
+     * The policy for operations when the application shuts down.
      *
-     * @param timeout How long running operations may go on when the application closes, before they are cancelled; it cannot be 0.
-     * @param runQueued Whether queued operations still run when the application closes. Critical ones do in any case.
+     * @param timeout How long running operations may continue during shutdown before they are cancelled. Must not be 0.
+     * @param runQueued Whether queued operations still run during shutdown. Critical operations always do.
      */
     public record Shutdown(
             @DefaultValue("20s") Duration timeout,
             @DefaultValue("false") boolean runQueued) {}
 
-    /** {@return the defaults of operations} */
+    /** {@return the default options for operations} */
     public OperationOptions options() {
         return new OperationOptions(
                 priority,

@@ -15,11 +15,11 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * This instance: the one value from which all parts take its node id, process, cluster, clocks and timer.
+ * Describes this instance. All components obtain their node id, process id, cluster, clocks and scheduler from it.
  *
- * @param cluster only instances of the same cluster link
- * @param clock for tickets and fencing tokens
- * @param directory null if none is configured
+ * @param cluster the cluster name; only instances of the same cluster link to each other
+ * @param clock the clock for tickets and fencing tokens
+ * @param directory the data directory, or null if none is configured
  */
 record OwnProcess(
         ProcessId id,
@@ -31,7 +31,10 @@ record OwnProcess(
         NodeName name)
         implements AutoCloseable {
 
-    /** @param claims gives null if copies do not register in a store; asked only for a default node id */
+    /**
+     * @param claims supplies the node id claim, or null if instances do not register in a store; called only if the
+     *     default node id is used
+     */
     static OwnProcess begin(
             CoordinationProperties properties,
             Environment environment,
@@ -39,7 +42,7 @@ record OwnProcess(
             Supplier<@Nullable NodeIdClaim> claims) {
         String cluster = ClusterName.of(properties, environment);
         String path = properties.peers().dataDirectory();
-        // A data directory belongs to one name
+        // A data directory is tied to one node id
         NodeName name = properties.nodeId() == null && path == null && properties.discovers()
                 ? defaultName(new HostNames(properties.effectiveNodeId(), cluster), claims.get())
                 : new NodeName(properties.effectiveNodeId(), null);

@@ -11,15 +11,18 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Makes the application not ready while its vote does not count yet, or while it has no links to a majority. So a rolling update waits before it stops the next
- * instance. The wait for links is limited: other instances may start only when this one is ready. Does not override an application that says itself that it is not
- * ready.
+ * Marks the application as not ready while its vote does not count yet or while it is not linked to a majority, so that
+ * a rolling update waits before stopping the next instance. The wait for links is bounded, because other instances may
+ * start only after this one is ready. Does not override an application that declares itself not ready.
  */
 final class PeerReadiness implements ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
 
     private static final long LOOK = Duration.ofMillis(100).toNanos();
 
-    /** Others find an instance with a new address when they have forgotten the old one. A JVM does so after 30 s. */
+    /**
+     * Other instances reach an instance at a new address only after their cached DNS entry has expired, which takes 30
+     * s in a JVM.
+     */
     private static final long LONGEST_WAIT_FOR_LINKS = Duration.ofSeconds(45).toNanos();
 
     private final ObjectProvider<PeerStatus> peers;
@@ -46,7 +49,7 @@ final class PeerReadiness implements ApplicationListener<AvailabilityChangeEvent
         if (event.getSource() == events) {
             return;
         }
-        // The application has decided, or Spring Boot at the end of the start
+        // The state was set by the application, or by Spring Boot at the end of startup
         long decision = decisions.incrementAndGet();
         if (event.getState() == ReadinessState.ACCEPTING_TRAFFIC && !isReady()) {
             events.readinessChanged(ReadinessState.REFUSING_TRAFFIC);
@@ -62,7 +65,7 @@ final class PeerReadiness implements ApplicationListener<AvailabilityChangeEvent
             events.readinessChanged(ReadinessState.ACCEPTING_TRAFFIC);
             return;
         }
-        // A listener behind this one may have seen the old state last
+        // A listener that runs after this one may have seen the stale state last
         if (availability.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC) {
             events.readinessChanged(ReadinessState.REFUSING_TRAFFIC);
         }

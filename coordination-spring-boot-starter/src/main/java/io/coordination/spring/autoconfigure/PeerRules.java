@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.TreeSet;
 import org.springframework.util.StringUtils;
 
-/** Checks the properties under {@code coordination.peers}. */
+/** Validates the properties under {@code coordination.peers}. */
 final class PeerRules {
 
     private static final int HIGHEST_PORT = 65_535;
@@ -35,8 +35,7 @@ final class PeerRules {
             if (properties.effectiveStore() == Store.PEERS) {
                 rules.reject(
                         "peers.members",
-                        "With coordination.store=peers the instances arbitrate, but none is listed. List all voters, this"
-                                + " one included, such as coordination.peers.members.box-a=ws://a:8090.");
+                        "With coordination.store=peers the instances vote on locks, but no voter is" + " listed. List all voters, including this one, for example" + " coordination.peers.members.box-a=ws://a:8090.");
             }
             if (properties.discovers()) {
                 checkPort();
@@ -50,7 +49,7 @@ final class PeerRules {
         if (peers.advertise() != null || !peers.direct()) {
             rules.reject(
                     peers.direct() ? "peers.advertise" : "peers.direct",
-                    "This is for instances that find each other in the store. Leave it out, or coordination.peers.members.");
+                    "This property applies only to instances that discover each other through the" + " store. Remove either this property or coordination.peers.members.");
         }
         peers.members().forEach(this::checkMember);
         checkRole();
@@ -62,7 +61,7 @@ final class PeerRules {
     private void checkPort() {
         Integer port = peers.port();
         if (port != null && (port < 0 || port > HIGHEST_PORT)) {
-            rules.reject("peers.port", "A port is 0 to " + HIGHEST_PORT + ", where 0 takes any that is free.");
+            rules.reject("peers.port", "The port must be between 0 and " + HIGHEST_PORT + ", where 0 selects any free port.");
         }
     }
 
@@ -77,11 +76,11 @@ final class PeerRules {
         boolean isWebSocket = "ws".equals(uri.getScheme()) || "wss".equals(uri.getScheme());
         if (!isWebSocket || uri.getHost() == null || uri.getPort() < 0) {
             throw new IllegalArgumentException(
-                    "An address is ws://host:port, or wss://host:port with certificates, but was \"" + address + "\".");
+                    "The address must be ws://host:port, or wss://host:port with certificates, but was" + " \"" + address + "\".");
         }
         if (uri.getUserInfo() != null || uri.getQuery() != null || uri.getFragment() != null) {
             throw new IllegalArgumentException(
-                    "An address has a host, a port and perhaps a path, but was \"" + address + "\".");
+                    "The address must consist only of a host, a port and an optional path, but was \"" + address + "\".");
         }
     }
 
@@ -92,25 +91,21 @@ final class PeerRules {
         if (peers.role() == Role.WORKER && isListed) {
             rules.reject(
                     "peers.role",
-                    "\"" + node + "\" is a key of coordination.peers.members, which lists the voters " + keys
-                            + ". Take it out on all instances, or leave the role out.");
+                    "\"" + node + "\" is a key of coordination.peers.members, which lists the voters " + keys + ". Remove it from the list on all instances, or remove the role.");
         } else if (peers.role() != Role.WORKER && !isListed) {
             rules.reject(
                     "node-id",
-                    "\"" + node + "\" is not a key of coordination.peers.members, which has " + keys
-                            + ". Set coordination.node-id to one of them, or coordination.peers.role=worker for an"
-                            + " instance without a vote." + adviceOnVariables(node));
+                    "\"" + node + "\" is not a key of coordination.peers.members, which contains " + keys + ". Set coordination.node-id to one of them, or coordination.peers.role=worker for" + " an instance without a vote." + adviceOnVariables(node));
         }
         if (peers.role() == Role.WORKER && !peers.workers() && properties.effectiveStore() == Store.PEERS) {
             rules.reject(
-                    "peers.workers", "This instance is a worker, and workers=false keeps workers from taking locks.");
+                    "peers.workers", "This instance is a worker, but workers=false prevents workers from acquiring" + " locks.");
         }
     }
 
     private String adviceOnVariables(String node) {
         return peers.members().containsKey(node.toLowerCase(Locale.ROOT).replaceAll("[-_]", "."))
-                ? " An environment variable cannot spell this node id: list the members in a configuration file, or in"
-                        + " SPRING_APPLICATION_JSON."
+                ? " This node id cannot be expressed in the name of an environment variable: list the" + " members in a configuration file or in SPRING_APPLICATION_JSON."
                 : "";
     }
 
@@ -121,9 +116,7 @@ final class PeerRules {
             if (!hasBundle) {
                 rules.reject(
                         "peers.secret",
-                        "Instances have to prove to each other that they belong together. Give all of them the same"
-                                + " secret, such as ${COORDINATION_SECRET} made with: openssl rand -base64 32; or an SSL"
-                                + " bundle in coordination.peers.ssl.bundle.");
+                        "Instances must authenticate each other. Give all of them the same secret," + " such as ${COORDINATION_SECRET} generated with: openssl rand -base64 32; or" + " set an SSL bundle in coordination.peers.ssl.bundle.");
             }
         } else {
             try {
@@ -137,7 +130,7 @@ final class PeerRules {
                 if (address.startsWith("wss:")) {
                     rules.reject(
                             "peers.members[" + node + "]",
-                            "An address that begins with wss needs certificates. Set coordination.peers.ssl.bundle.");
+                            "A wss address requires certificates. Set coordination.peers.ssl.bundle.");
                 }
             });
         }

@@ -10,7 +10,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
-/** Compares the numbers of permits with linked instances. */
+/** Auto-configuration for comparing permit limits with linked instances. */
 @AutoConfiguration(after = CoordinationAutoConfiguration.class)
 @ConditionalOnSingleCandidate(Channel.class)
 @ConditionalOnBean(name = "coordinationLockManager")
@@ -25,7 +25,7 @@ public final class PermitLimitsAutoConfiguration {
                 limits.lockNamed(name, settings.permits());
             }
         });
-        // With the local store, equal resources of two instances are different locks
+        // With the local store, the same resource is a different lock on each instance
         if (!node.store().equals("local")) {
             limits.compareOver(channel);
         }

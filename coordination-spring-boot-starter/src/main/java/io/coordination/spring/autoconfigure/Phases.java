@@ -1,37 +1,47 @@
 package io.coordination.spring.autoconfigure;
 
 /**
- * The order in which the parts of coordination end when the application closes: the highest phase first. They start in the reverse order. All phases come after
- * everything that brings work, such as listeners, requests and the adapters of Spring Integration (half of the largest phase), and before connection factories, such as
- * those of Redis (phase 0).
+ * The lifecycle phases of the coordination components. On shutdown the highest phase stops first; startup uses the
+ * reverse order. The components stop after all sources of work, such as listeners, requests and Spring Integration
+ * adapters (half of the maximum phase), and before connection factories, such as those for Redis (phase 0).
  */
 final class Phases {
 
-    /** Before the schedulers of the application pause, so that no tick is claimed for them. It does not wait. */
+    /**
+     * Stops before the application's schedulers pause, so that no tick is claimed for them. Stopping does not block.
+     */
     static final int JOBS = Integer.MAX_VALUE;
 
-    /** Operations that are still to end may need everything below. */
+    /** Operations that are still running may need all lower phases. */
     static final int OPERATIONS = Integer.MAX_VALUE / 4;
 
-    /** Before operations: the listeners of a browser's disconnect may need them, and everything below. */
+    /**
+     * Stops before operations, because listeners for a browser's disconnect may need operations and all lower phases.
+     */
     static final int BROWSERS = OPERATIONS + 128;
-    /** No recovery begins while the executor waits for running operations. */
+    /** Ensures that no recovery starts while the executor waits for running operations. */
     static final int RECOVERY = OPERATIONS + 1;
 
-    /** Work of a leader may be an operation, takes locks and publishes messages. */
+    /** A leader's work may run as an operation, acquire locks and publish messages. */
     static final int ELECTION = OPERATIONS - 128;
-    /** Connections are closed while messages can still tell the others. */
+    /** Connections are closed while messages can still notify the other instances. */
     static final int CONNECTIONS_END = OPERATIONS - 255;
-    /** Handlers of messages take locks. */
+    /** Message handlers may acquire locks. */
     static final int MESSAGES = OPERATIONS - 256;
-    /** Connections listen before messages start: then the synchronizer hands over what others have said before. */
+    /**
+     * Connections subscribe before messaging starts, which is when the synchronizer delivers earlier messages from
+     * other instances.
+     */
     static final int CONNECTIONS_START = OPERATIONS - 257;
-    /** Everything above may send frames to browsers. Before the locks, as the short timeout for the store counts from their end. */
+    /**
+     * All higher phases may send frames to browsers. Stops before the locks, because the short store timeout starts
+     * when the locks stop.
+     */
     static final int FRAMES = OPERATIONS - 384;
-    /** Everything above may run durable operations, and end jobs. */
+    /** All higher phases may run durable operations and complete jobs. */
     static final int JOURNAL = OPERATIONS - 448;
 
-    /** Leases are given back while there are links. */
+    /** Leases are released while the links are still open. */
     static final int LOCKS = OPERATIONS - 512;
 
     static final int PEERS = LOCKS - 1024;

@@ -9,16 +9,16 @@ import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import org.springframework.util.ClassUtils;
 
-/** Reads the address and the driver of a pool, so that no connection is needed to tell its database. */
+/** Reads the URL and driver of a pool to determine its database without opening a connection. */
 final class PoolAddress {
 
-    /** Spring Boot 4 has these classes in a module that an application with R2DBC lacks. */
+    /** In Spring Boot 4 these classes are in a module that an R2DBC application does not have. */
     private static final boolean HAS_BOOT_JDBC =
             ClassUtils.isPresent("org.springframework.boot.jdbc.DataSourceBuilder", PoolAddress.class.getClassLoader());
 
     private PoolAddress() {}
 
-    /** Whether the address names a database in the memory of this process. False if it is unknown. */
+    /** Whether the URL refers to an in-memory database in this JVM. Returns false if the URL is unknown. */
     static boolean isEmbedded(@Nullable SimpleDriverDataSource settings) {
         if (settings == null || settings.getDriver() == null) {
             return false;
@@ -29,7 +29,7 @@ final class PoolAddress {
                 : String.valueOf(settings.getUrl()).startsWith("jdbc:h2:mem:");
     }
 
-    /** Asks the database itself whether it is embedded. False if it does not answer. */
+    /** Uses a connection to check whether the database is embedded. Returns false if the database does not respond. */
     static boolean isEmbeddedByConnection(DataSource pool) {
         try {
             return HAS_BOOT_JDBC && EmbeddedDatabaseConnection.isEmbedded(pool);
@@ -38,7 +38,7 @@ final class PoolAddress {
         }
     }
 
-    /** Whether the address names PostgreSQL. Empty if it does not tell. */
+    /** Whether the URL refers to PostgreSQL, or empty if the URL does not identify the database. */
     static Optional<Boolean> isPostgres(DataSource pool) {
         Optional<String> url = Optional.ofNullable(of(pool)).map(SimpleDriverDataSource::getUrl);
         if (!HAS_BOOT_JDBC) {
@@ -49,7 +49,7 @@ final class PoolAddress {
                 .map(driver -> driver == DatabaseDriver.POSTGRESQL);
     }
 
-    /** Returns null if they are unknown. */
+    /** Returns the connection settings of the pool, or null if they cannot be determined. */
     static @Nullable SimpleDriverDataSource of(DataSource pool) {
         if (!HAS_BOOT_JDBC) {
             return pool instanceof SimpleDriverDataSource direct ? direct : null;

@@ -9,14 +9,17 @@ import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.ResolvableType;
 
-/** Knows the names of all properties, and suggests one for a misspelt name. */
+/** Lists the names of all properties and suggests a correction for a misspelled name. */
 final class PropertyNames {
 
     static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("coordination");
 
     private PropertyNames() {}
 
-    /** The property that has most letters of {@code unknown} in the same order, and the fewest others. */
+    /**
+     * Returns the property that shares the most characters with {@code unknown} in the same order and has the fewest
+     * extra characters.
+     */
     static String nearest(ConfigurationPropertyName unknown) {
         String text = unknown.toString();
         return all(unknown)
@@ -25,7 +28,7 @@ final class PropertyNames {
                 .orElse("");
     }
 
-    /** Whether the names differ by one letter. Dots and dashes do not count. */
+    /** Whether the names differ by one letter, ignoring dots and dashes. */
     static boolean isMisspelt(ConfigurationPropertyName unknown, String nearest) {
         String written = unknown.toString().replaceAll("[-.]", "");
         String right = nearest.replaceAll("[-.]", "");
@@ -33,12 +36,12 @@ final class PropertyNames {
         return others == 1 || others == 2;
     }
 
-    /** An example of a property in a section. */
+    /** Returns an example of a property in the given section. */
     static ConfigurationPropertyName firstUnder(ConfigurationPropertyName section) {
         return all(section).filter(section::isAncestorOf).findFirst().orElse(section);
     }
 
-    /** The properties of each entry, such as {@code wait-at-most}. */
+    /** Returns the properties that each entry of the section has, such as {@code wait-at-most}. */
     static List<String> ofEntries(NamedSection section) {
         return all(ROOT)
                 .filter(section.prefix()::isAncestorOf)
@@ -50,7 +53,7 @@ final class PropertyNames {
         return under(ROOT, ResolvableType.forClass(CoordinationProperties.class), chosen);
     }
 
-    /** @param chosen has the names that the user chooses, such as those of locks */
+    /** @param keySource the name from which user-defined map keys, such as lock names, are taken */
     private static Stream<ConfigurationPropertyName> under(
             ConfigurationPropertyName name, ResolvableType type, ConfigurationPropertyName chosen) {
         Class<?> raw = type.resolve(Object.class);

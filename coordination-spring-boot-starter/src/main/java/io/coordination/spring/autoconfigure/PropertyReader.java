@@ -29,33 +29,43 @@ import org.springframework.boot.context.properties.source.UnboundElementsSourceF
 import org.springframework.boot.origin.Origin;
 
 /**
- * Collects wrong properties under {@code coordination}, and goes on with their defaults. Wrong are also two values that Spring Boot accepts: a duration without a
- * unit, which it reads as milliseconds, and a placeholder without a value, which would itself become the value, for example of the secret. An empty value stands for
- * the default.
+ * Collects invalid properties under {@code coordination} and continues binding with their defaults. It also rejects two
+ * kinds of values that Spring Boot accepts: a duration without a unit, which would be read as milliseconds, and an
+ * unresolved placeholder, which would itself become the value, for example of the secret. An empty value selects the
+ * default.
  */
 final class PropertyReader extends AbstractBindHandler {
 
     private static final Logger log = LoggerFactory.getLogger(CoordinationProperties.class);
 
-    /** Environment variables and system properties may begin with {@code coordination} by chance. */
+    /**
+     * Excludes environment variables and system properties, whose names may start with {@code coordination} by
+     * coincidence.
+     */
     private static final UnboundElementsSourceFilter FOR_US_ALONE = new UnboundElementsSourceFilter();
 
     private static final ConfigurationPropertyName PEERS = PropertyNames.ROOT.append("peers");
     private static final ConfigurationPropertyName APPLICATION = PropertyNames.ROOT.append("jdbc.application");
 
     private static final String NOT_SET =
-            "It refers to a variable or property that is not set on this instance. Set it, or give a default: ${name:default}.";
+            "The value refers to a variable or property that is not set on this instance." + " Set it, or provide a default: ${name:default}.";
 
     private final Map<ConfigurationPropertyName, String> problems;
     private final PlaceholdersResolver placeholders;
     private final NoUnboundElementsBindHandler names = new NoUnboundElementsBindHandler(BindHandler.DEFAULT);
 
-    /** Leads from {@link #onStart} to {@link #onFailure}, the only method of a handler that can supply a missing value. */
+    /**
+     * Transfers control from {@link #onStart} to {@link #onFailure}, the only handler method that can supply a missing
+     * value.
+     */
     private static final class EmptyValueException extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
 
-    /** @param problems by property; complete when {@code others} are told of the end */
+    /**
+     * @param problems collects the problems by property; complete by the time {@code parent} is notified that binding
+     *     has finished
+     */
     PropertyReader(
             BindHandler others, Map<ConfigurationPropertyName, String> problems, PlaceholdersResolver placeholders) {
         super(others);
@@ -82,10 +92,10 @@ final class PropertyReader extends AbstractBindHandler {
 
     private boolean meansDefault(ConfigurationProperty property, Class<?> type) {
         if (type != String.class) {
-            // Spring Boot reads an empty list itself
+            // Spring Boot already handles an empty list
             return type != List.class && textOf(property).isBlank();
         }
-        // An empty name of the application is a name, and a member without an address must not vanish
+        // An empty application name is a valid value, and a member without an address must not be dropped silently
         ConfigurationPropertyName name = property.getName();
         return textOf(property).isEmpty()
                 && !name.equals(APPLICATION)
@@ -103,13 +113,13 @@ final class PropertyReader extends AbstractBindHandler {
         return super.onSuccess(name, target, context, result);
     }
 
-    /** Only warns of values with which releases 0.1 and 0.2 start. */
+    /** Checks a bound value. Values that versions 0.1 and 0.2 accepted at startup only cause a warning. */
     private void check(ConfigurationProperty property, Object result) {
         ConfigurationPropertyName name = property.getName();
         String text = textOf(property);
         if (result instanceof Duration && Quantities.isWithoutUnit(text)) {
             if (text.equals(property.getValue().toString())) {
-                add(name, property, "It has no unit. Write " + text + "s, or " + text + "ms if that is meant.");
+                add(name, property, "The duration must have a unit. Write " + text + "s, or " + text + "ms if you mean milliseconds.");
             } else {
                 log.warn("{} is {} without a unit, and is read as {}ms. Add the unit.", name, text, text);
             }
@@ -118,7 +128,7 @@ final class PropertyReader extends AbstractBindHandler {
         } else if (result instanceof String read && read.contains("${")) {
             add(name, property, NOT_SET);
         } else if (result instanceof String read && !read.equals(read.strip())) {
-            log.warn("{} begins or ends with white space, which counts as part of its value.", name);
+            log.warn("{} has leading or trailing whitespace, which is treated as part of its value.", name);
         }
     }
 
@@ -138,8 +148,7 @@ final class PropertyReader extends AbstractBindHandler {
             add(
                     name,
                     context.getConfigurationProperty(),
-                    "The place that gives an element of a list gives all of them, beginning with [0]: those of several places are not"
-                            + " joined.");
+                    "All elements of a list must come from one property source, starting at [0]:" + " elements from several sources are not merged.");
         } else if (text.contains("${")) {
             add(name, property, NOT_SET);
         } else {
@@ -152,7 +161,10 @@ final class PropertyReader extends AbstractBindHandler {
         return null;
     }
 
-    /** With the default store, instances that were meant to share their locks would not exclude each other. */
+    /**
+     * Rejects an empty store that overrides a configured one. With the default store, instances that were meant to
+     * share their locks would not exclude each other.
+     */
     private void checkEmptyStore(ConfigurationPropertyName name, Bindable<?> target, BindContext context) {
         if (typeOf(target) == Store.class) {
             findAll(name, context)
@@ -161,13 +173,11 @@ final class PropertyReader extends AbstractBindHandler {
                     .ifPresent(hidden -> add(
                             name,
                             find(name, context),
-                            "It is empty, and hides \"" + textOf(hidden) + "\" from " + hidden.getOrigin()
-                                    + ". Remove the empty one, or name a store. "
-                                    + PropertyValues.valuesOf(Store.class)));
+                            "The value is empty and overrides \"" + textOf(hidden) + "\" from " + hidden.getOrigin() + ". Remove the empty value, or specify a store. " + PropertyValues.valuesOf(Store.class)));
         }
     }
 
-    /** Not null where there is a default, so that a group with only empty properties exists. */
+    /** Returns the default value if there is one, so that a group whose properties are all empty is still created. */
     private static @Nullable Object defaultOf(ConfigurationPropertyName name, Bindable<?> target) {
         if (typeOf(target).isRecord()) {
             return new Binder(List.of()).bindOrCreate(name, target, null);
@@ -176,7 +186,7 @@ final class PropertyReader extends AbstractBindHandler {
         return given == null || given.value().length == 0 ? null : given.value()[0];
     }
 
-    /** Spring Boot refuses properties that were not read. */
+    /** Marks a property as bound, because Spring Boot rejects unbound properties. */
     private void markAsRead(ConfigurationPropertyName name, Bindable<?> target, BindContext context) {
         ConfigurationProperty property = find(name, context);
         Object written = property == null ? "" : property.getValue();
@@ -218,7 +228,7 @@ final class PropertyReader extends AbstractBindHandler {
         if (source == null || FOR_US_ALONE.apply(source)) {
             add(name, property, "There is no such property. Did you mean " + nearest + "?");
         } else if (PropertyNames.isMisspelt(name, nearest)) {
-            log.warn("{} is not read, as there is no such property. Did you mean {}?", property.getOrigin(), nearest);
+            log.warn("{} is ignored because there is no such property. Did you mean {}?", property.getOrigin(), nearest);
         }
     }
 

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.validation.Errors;
 
 /**
- * Checks the values of all properties. The types of core that take a value check it, one value at a time: so each rule is written once, and every wrong property is
- * named.
+ * Validates all property values. Each value is passed individually to the core type that consumes it, so that each rule
+ * is defined only once and every invalid property is reported.
  */
 record PropertyRules(CoordinationProperties properties, Errors errors) {
 
@@ -46,7 +46,7 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
         check(properties.jdbc());
         check(properties.redis());
         if (properties.page().slow().isNegative()) {
-            reject("page.slow", "0s or more.");
+            reject("page.slow", "The duration must be 0s or more.");
         }
     }
 
@@ -85,7 +85,7 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
         if (reserved != null && operations.queueCapacity() > 0 && reserved >= operations.queueCapacity()) {
             reject(
                     "operations.reserved-for-critical",
-                    "Of the queue's " + operations.queueCapacity() + " places at least one is for all operations.");
+                    "At least one of the queue's " + operations.queueCapacity() + " slots must remain available to all operations.");
         }
         accepted("operations.offer-timeout", () -> any.offerTimeout(operations.offerTimeout()));
         accepted("operations.aging-interval", () -> any.agingInterval(operations.agingInterval()));
@@ -136,7 +136,7 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
                 () -> any.withBufferedBytes(messages.bufferedBytes().toBytes()));
         accepted("messages.patience", () -> any.withPatience(messages.patience()));
         if (messages.retention().isNegative()) {
-            reject("messages.retention", "0s or more.");
+            reject("messages.retention", "The duration must be 0s or more.");
         }
         messages.topics().forEach(this::check);
     }
@@ -173,16 +173,16 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
         accepted("jdbc.mailbox-table", () -> new MailboxTable(jdbc.mailboxTable()));
         accepted("jdbc.job-table", () -> new JobTable(jdbc.jobTable(), ""));
         if (jdbc.dataSource() != null && jdbc.dataSource().isBlank()) {
-            reject("jdbc.data-source", "Name a DataSource bean, or leave the property out.");
+            reject("jdbc.data-source", "The value must not be blank. Specify a DataSource bean, or remove the property.");
         }
     }
 
     private void check(Redis redis) {
         if (redis.waitReplicas() < 0) {
-            reject("redis.wait-replicas", "0 or more.");
+            reject("redis.wait-replicas", "The value must be 0 or more.");
         }
         if (redis.prefix() != null && redis.prefix().isBlank()) {
-            reject("redis.prefix", "Give the keys a prefix, or leave the property out.");
+            reject("redis.prefix", "The prefix must not be blank. Specify a key prefix, or remove the property.");
         }
     }
 
@@ -192,7 +192,7 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
         }
     }
 
-    /** Rejects a property if {@code use} throws {@link IllegalArgumentException}. */
+    /** Rejects a property if {@code validation} throws an {@link IllegalArgumentException}. */
     void accepted(String path, Runnable use) {
         try {
             use.run();
@@ -203,7 +203,7 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
 
     private void positive(String path, int value) {
         if (value < 1) {
-            reject(path, "At least 1 is needed.");
+            reject(path, "The value must be at least 1.");
         }
     }
 
@@ -211,7 +211,7 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
         errors.rejectValue(path, "invalid", reason);
     }
 
-    /** Without the value of the property, which is a secret. */
+    /** Rejects a secret property without revealing its value. */
     void rejectSecret(String name, String reason) {
         errors.reject(name, name + ": " + reason);
     }

@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.unit.DataSize;
 
-/** Reads the values that Spring Boot cannot read, or says what to write instead. */
+/** Parses values that Spring Boot cannot convert, or explains what to write instead. */
 final class PropertyValues {
 
     private static final Pattern DATABASE = Pattern.compile(
@@ -23,8 +23,8 @@ final class PropertyValues {
     private PropertyValues() {}
 
     /**
-     * @param refusal Spring Boot's reason
-     * @throws IllegalArgumentException with the advice as its message
+     * @param bindFailure the exception thrown by Spring Boot
+     * @throws IllegalArgumentException if the value is invalid, with the advice as its message
      */
     static Object read(ConfigurationPropertyName name, String text, Class<?> type, Exception refusal) {
         if (type == Duration.class) {
@@ -39,16 +39,15 @@ final class PropertyValues {
 
     private static String advice(ConfigurationPropertyName name, String text, Class<?> type, Exception refusal) {
         if (type == Boolean.class) {
-            return "Its value is true or false, but was \"" + text + "\".";
+            return "The value must be true or false, but was \"" + text + "\".";
         } else if (type == Store.class) {
             return storeFor(text.strip().toLowerCase(Locale.ROOT)) + valuesOf(type);
         } else if (type.isEnum()) {
             return valuesOf(type);
         } else if (isSection(type)) {
-            return "It takes no value. Set the properties under it, such as " + PropertyNames.firstUnder(name) + ".";
+            return "This section must not have a value. Set the properties under it, such as " + PropertyNames.firstUnder(name) + ".";
         }
-        return "It cannot be read as " + type.getSimpleName() + ": "
-                + NestedExceptionUtils.getMostSpecificCause(refusal).getMessage();
+        return "The value cannot be read as " + type.getSimpleName() + ": " + NestedExceptionUtils.getMostSpecificCause(refusal).getMessage();
     }
 
     static boolean isSection(Class<?> type) {
@@ -68,6 +67,6 @@ final class PropertyValues {
         return Arrays.stream(type.getEnumConstants())
                 .map(constant ->
                         ((Enum<?>) constant).name().toLowerCase(Locale.ROOT).replace('_', '-'))
-                .collect(Collectors.joining(", ", "Its value is one of ", "."));
+                .collect(Collectors.joining(", ", "The value must be one of ", "."));
     }
 }

@@ -19,12 +19,17 @@ import org.springframework.boot.r2dbc.OptionsCapableConnectionFactory;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
-/** Finds the database of an application with R2DBC, for which Spring Boot creates no DataSource. Loaded only if R2DBC is present. */
+/**
+ * Locates the database of an R2DBC application, for which Spring Boot creates no DataSource. Loaded only if R2DBC is
+ * present.
+ */
 final class R2dbcDatabase {
 
     private R2dbcDatabase() {}
 
-    /** An address for JDBC comes first. As in Spring Boot, connection details override properties. */
+    /**
+     * A JDBC URL takes precedence over the R2DBC options. As in Spring Boot, connection details override properties.
+     */
     static DataSource dataSource(ListableBeanFactory beans, Environment environment) {
         return ofConnectionDetails(beans)
                 .or(() -> ofProperties(Binder.get(environment)))
@@ -32,7 +37,7 @@ final class R2dbcDatabase {
                 .dataSource();
     }
 
-    /** Testcontainers and Docker Compose provide them. Spring Boot 4 has moved their type. */
+    /** Connection details are provided by Testcontainers and Docker Compose. Their type has moved in Spring Boot 4. */
     private static Optional<JdbcAddress> ofConnectionDetails(ListableBeanFactory beans) {
         return Stream.of(
                         "org.springframework.boot.autoconfigure.jdbc.JdbcConnectionDetails",
@@ -69,7 +74,7 @@ final class R2dbcDatabase {
         return binder.bind("spring.datasource." + name, String.class).orElse(null);
     }
 
-    /** These can choose the schema or TLS, and there is no pool to apply them. */
+    /** Rejects pool settings that can affect the schema or TLS, because there is no pool to apply them. */
     private static void refusePoolSettings(Binder binder) {
         List<String> ignored = Stream.of("schema", "catalog", "connection-init-sql", "data-source-properties")
                 .map(name -> "spring.datasource.hikari." + name)
@@ -84,7 +89,10 @@ final class R2dbcDatabase {
         }
     }
 
-    /** The options with which Spring Boot has built the factory: from properties or connection details, and from customizers. */
+    /**
+     * Returns the options from which Spring Boot built the factory: those from properties or connection details, and
+     * those from customizers.
+     */
     private static Map<String, Object> options(ListableBeanFactory beans) {
         ConnectionFactory factory =
                 beans.getBeanProvider(ConnectionFactory.class).getIfUnique();
@@ -93,11 +101,11 @@ final class R2dbcDatabase {
         }
         OptionsCapableConnectionFactory built = OptionsCapableConnectionFactory.unwrapFrom(factory);
         if (built == null) {
-            throw R2dbcUrl.untranslatable("the ConnectionFactory bean does not tell its options");
+            throw R2dbcUrl.untranslatable("the ConnectionFactory bean does not expose its options");
         }
         ConnectionFactoryOptions options = built.getOptions();
         Map<String, Object> byName = new HashMap<>();
-        // Only the filter of a copy gets to see all options
+        // The filter of the copy method is the only way to iterate over all options
         Object unused = ConnectionFactoryOptions.builder().from(options, option -> {
             byName.put(option.name(), options.getRequiredValue(option));
             return false;

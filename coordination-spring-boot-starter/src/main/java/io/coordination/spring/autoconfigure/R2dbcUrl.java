@@ -15,12 +15,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates the options of an R2DBC connection for the JDBC driver. Each option is translated, known to be without effect on locks, or refused. So
- * the locks never connect with weaker TLS than the application, or to another schema.
+ * Translates the options of an R2DBC connection for the JDBC driver. Each option is translated, ignored because it is
+ * known not to affect locks, or rejected. Locks therefore never connect with weaker TLS than the application, or to a
+ * different schema.
  */
 final class R2dbcUrl {
 
-    /** They tune the pool or the R2DBC driver. */
+    /** Options that only tune the pool or the R2DBC driver. */
     private static final Set<String> WITHOUT_EFFECT = Set.of("""
             acquireRetry backgroundEvictionInterval initialSize maxAcquireTime maxCreateConnectionTime maxIdleTime maxLifeTime
             maxSize maxValidationTime minIdle poolName registerJmx validationDepth validationQuery
@@ -57,7 +58,7 @@ final class R2dbcUrl {
             "verify-ca", "VERIFY_CA",
             "verify-identity", "VERIFY_IDENTITY");
 
-    /** The options that are not translated yet. */
+    /** The options that have not been translated yet. */
     private final Map<String, Object> remaining;
 
     private final Map<String, String> properties = new HashMap<>();
@@ -65,7 +66,7 @@ final class R2dbcUrl {
     private R2dbcUrl(Map<String, Object> options) {
         remaining = new TreeMap<>(options);
         remaining.keySet().removeAll(WITHOUT_EFFECT);
-        // Spring Boot leaves it empty when it takes "pool" out of the URL
+        // Spring Boot leaves the protocol empty when it removes "pool" from the URL
         remaining.remove("protocol", "");
     }
 
@@ -74,9 +75,7 @@ final class R2dbcUrl {
     }
 
     static RuntimeException untranslatable(String reason) {
-        return JdbcAddress.refusal("Locks use JDBC beside R2DBC, and cannot derive their address: " + reason
-                + ". Set spring.datasource.url, spring.datasource.username and spring.datasource.password for the same"
-                + " database, with its schema and TLS options. Spring Boot creates no DataSource bean from them.");
+        return JdbcAddress.refusal("Locks use JDBC alongside R2DBC, but the JDBC URL cannot be derived: " + reason + ". Set spring.datasource.url, spring.datasource.username and spring.datasource.password for" + " the same database, including its schema and TLS options." + " Spring Boot does not create a DataSource bean from them.");
     }
 
     private JdbcAddress address() {
@@ -91,7 +90,7 @@ final class R2dbcUrl {
             default -> throw untranslatable("the R2DBC driver \"" + driver + "\" is unknown");
         };
         if (!remaining.isEmpty()) {
-            throw untranslatable("these R2DBC options have no translation: " + String.join(", ", remaining.keySet()));
+            throw untranslatable("these R2DBC options cannot be translated: " + String.join(", ", remaining.keySet()));
         }
         return new JdbcAddress(url, properties, user, password, null);
     }
@@ -103,11 +102,11 @@ final class R2dbcUrl {
         copy("channel_binding", "channelBinding");
         copy("channelBinding", "channelBinding");
         properties.computeIfPresent("channelBinding", (name, value) -> value.toLowerCase(Locale.ROOT));
-        // R2DBC also looks for it on the class path, and JDBC does not
+        // R2DBC also searches the class path for the certificate, but JDBC does not
         if (remaining.get("sslRootCert") instanceof String path && new File(path).isFile()) {
             copy("sslRootCert", "sslrootcert");
         } else if (properties.getOrDefault("sslmode", "").startsWith("verify")) {
-            // R2DBC trusts the certificates of the JVM, and JDBC would read ~/.postgresql/root.crt
+            // R2DBC uses the JVM's trust store, whereas JDBC would read ~/.postgresql/root.crt
             properties.put("sslfactory", "org.postgresql.ssl.DefaultJavaSSLFactory");
         }
         Object settings = remaining.remove("options");
@@ -117,7 +116,7 @@ final class R2dbcUrl {
         return "jdbc:postgresql://" + server() + "/" + URLEncoder.encode(database(), StandardCharsets.UTF_8);
     }
 
-    /** R2DBC takes a map or "a=1;b=2". The server takes "-c a=1 -c b=2". */
+    /** Converts the R2DBC format, a map or "a=1;b=2", to the server format "-c a=1 -c b=2". */
     private static String serverSettings(Object settings) {
         Stream<String> all = settings instanceof Map<?, ?> map
                 ? map.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue())
@@ -154,15 +153,15 @@ final class R2dbcUrl {
         }
         String options = Objects.requireNonNullElse(take("options"), "");
         if ("mem".equals(protocol) && !options.toUpperCase(Locale.ROOT).contains("DB_CLOSE_DELAY")) {
-            // H2 would drop the tables with the connection that has created them
+            // Otherwise H2 would drop the tables when the connection that created them closes
             properties.put("DB_CLOSE_DELAY", "-1");
         }
         return "jdbc:h2:" + protocol + ":" + database() + (options.isEmpty() ? "" : ";" + options);
     }
 
     /**
-     * @param modes the modes of the JDBC driver, by those of R2DBC
-     * @param secure the mode for a URL with r2dbcs that names none
+     * @param modes maps R2DBC modes to the modes of the JDBC driver
+     * @param secureMode the mode for an r2dbcs URL that does not specify one
      */
     private void sslMode(String property, Map<String, String> modes, String secure) {
         if (Boolean.parseBoolean(take("ssl"))) {
@@ -182,7 +181,7 @@ final class R2dbcUrl {
     private String server() {
         String host = take("host");
         if (host == null) {
-            throw untranslatable("the R2DBC address has no host");
+            throw untranslatable("the R2DBC URL has no host");
         }
         String port = take("port");
         boolean isBareIpv6 = !host.startsWith("[") && !host.contains(",") && host.contains(":");
@@ -200,7 +199,10 @@ final class R2dbcUrl {
         }
     }
 
-    /** Returns null if the option is missing. It also remains if it is no plain value, such as a supplier of passwords. */
+    /**
+     * Removes and returns an option. Returns null if the option is missing or is not a plain value, such as a password
+     * supplier, in which case it is not removed.
+     */
     private @Nullable String take(String option) {
         Object value = remaining.get(option);
         boolean isPlain = value instanceof CharSequence

@@ -9,7 +9,7 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
-/** Chooses the Redis of locks, links and shared states, and the prefix of their keys. */
+/** Selects the Redis connection factory and the key prefix for locks, links and shared states. */
 final class RedisConnections implements ApplicationListener<ContextClosedEvent>, AutoCloseable {
 
     final String prefix;
@@ -32,7 +32,10 @@ final class RedisConnections implements ApplicationListener<ContextClosedEvent>,
                 context);
     }
 
-    /** Made for the first bean that needs them. They are no bean, as the application must keep its only factory. */
+    /**
+     * Returns the dedicated connections, creating them on first use. They are not a bean, because the application's
+     * factory must remain the only one.
+     */
     DedicatedRedisConnections dedicated() {
         if (dedicated == null) {
             dedicated = new DedicatedRedisConnections(factory());
@@ -42,7 +45,7 @@ final class RedisConnections implements ApplicationListener<ContextClosedEvent>,
 
     @Override
     public void onApplicationEvent(ContextClosedEvent event) {
-        // Child contexts pass their events on to this one
+        // Events of child contexts are propagated to this context
         if (dedicated != null && event.getApplicationContext().equals(context)) {
             dedicated.keepAvailable();
         }

@@ -33,7 +33,10 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.util.ClassUtils;
 
-/** Locks, the registration of copies and shared states in Redis, with {@code coordination.store=redis}. */
+/**
+ * Auto-configuration for locks, instance registration and shared states in Redis, with
+ * {@code coordination.store=redis}.
+ */
 @AutoConfiguration(
         before = CoordinationAutoConfiguration.class,
         after = CoordinationPeersAutoConfiguration.class,
@@ -46,7 +49,7 @@ public final class RedisLocksAutoConfiguration {
 
     private static final Logger log = LoggerFactory.getLogger(RedisLocksAutoConfiguration.class);
 
-    /** How long Redis may take to answer. */
+    /** The maximum time to wait for a reply from Redis. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     @Bean
@@ -57,7 +60,7 @@ public final class RedisLocksAutoConfiguration {
             CoordinationProperties properties,
             Environment environment,
             ListableBeanFactory beans) {
-        // Not on the connections of the locks: any number of threads may change states
+        // Avoid the lock connections, because any number of threads may change states
         RedisStateStore store = new RedisStateStore(redis.factory(), redis.prefix);
         return ClassUtils.isPresent(
                         "org.springframework.jdbc.core.JdbcTemplate", getClass().getClassLoader())
@@ -86,7 +89,7 @@ public final class RedisLocksAutoConfiguration {
                 throw new InvalidConfigurationPropertyValueException(
                         "coordination.redis.wait-replicas",
                         waitReplicas,
-                        "Jedis does not wait for replicas. Use Lettuce, which Spring Boot does by default, or leave the property out.");
+                        "Jedis cannot wait for replicas. Use Lettuce, which is the default in Spring" + " Boot, or remove the property.");
             }
             return new RedisLeaseStore(redis.dedicated(), redis.prefix, waitReplicas);
         }
@@ -111,7 +114,7 @@ public final class RedisLocksAutoConfiguration {
             String warning = away == null ? store.warning() : null;
             Throwable problem = away == null ? store.problem() : away;
             if (problem != null) {
-                log.warn("Redis does not answer, and no lock is granted until it does: {}", problem.toString());
+                log.warn("Redis is not responding, and no locks can be granted until it does: {}", problem.toString());
             } else if (warning != null) {
                 log.warn(warning);
             }

@@ -10,8 +10,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps shared states in Redis, as the locks are there. But if a database has the table of shared states, they stay there: all instances have to find earlier states
- * in one place. An empty table does not take them from Redis. It decides at the first use, as the database may not answer at the start.
+ * Stores shared states in Redis, alongside the locks. If a database has the state table, the states remain in that
+ * database instead, because all instances must find existing states in the same place. An empty table does not override
+ * states that already exist in Redis. The store is selected on first use, because the database may be unavailable at
+ * startup.
  */
 final class RedisOrJdbcStateStore implements SharedStateStore {
 
@@ -36,13 +38,12 @@ final class RedisOrJdbcStateStore implements SharedStateStore {
                     && redis.hasStates()) {
                 known = redis;
                 log.warn(
-                        "Shared states stay in Redis, as the table {} is empty. Drop that table: instances of releases 0.1 and 0.2 would use it, and so would"
-                                + " this one if the table had a row or Redis had no state.",
+                        "Shared states stay in Redis because the table {} is empty." + " Drop that table: instances of versions 0.1 and 0.2 would use it, and so" + " would this instance if the table had a row or Redis had no state.",
                         databases.jdbc.stateTable());
             } else {
                 known = databases.stateStore(database);
                 log.info(
-                        "Shared states stay in the database, as it has the table {}. To have them in Redis, drop that table while no instance runs.",
+                        "Shared states stay in the database because it has the table {}." + " To store them in Redis, drop that table while no instance is running.",
                         databases.jdbc.stateTable());
             }
             chosen = known;

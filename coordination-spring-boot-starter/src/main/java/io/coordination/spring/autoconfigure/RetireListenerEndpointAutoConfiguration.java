@@ -12,7 +12,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 
-/** The endpoint that retires listeners of durable topics, if access to it is enabled. */
+/** Auto-configuration for the endpoint that retires listeners of durable topics, if access to it is enabled. */
 @AutoConfiguration(after = DurableTopicsAutoConfiguration.class)
 @ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class})
 @ConditionalOnBean(DurableListeners.class)

@@ -13,7 +13,10 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.Ordered;
 
-/** The endpoint that runs a scheduled job, if access to it is enabled. With an earlier order, it would move the configuration of jobs forward too. */
+/**
+ * Auto-configuration for the endpoint that runs a scheduled job, if access to it is enabled. It has the lowest
+ * precedence, because a higher one would also move the job auto-configuration earlier.
+ */
 @AutoConfiguration(after = JobsAutoConfiguration.class)
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 @ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class})

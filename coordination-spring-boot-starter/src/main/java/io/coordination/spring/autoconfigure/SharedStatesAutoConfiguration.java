@@ -19,7 +19,10 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Shared states: in a database, if there is one and the store of the locks has not taken them. */
+/**
+ * Auto-configuration for shared states. They are stored in a database if one is available and the lock store does not
+ * provide a state store.
+ */
 @AutoConfiguration(
         after = {CoordinationStateAutoConfiguration.class, RedisLocksAutoConfiguration.class},
         afterName = {BootNames.DATA_SOURCE_3, BootNames.DATA_SOURCE_4})

@@ -14,10 +14,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/** Decides how long the closing application waits: for work that can still end, and briefly for the store. */
+/**
+ * Determines how long the application waits during shutdown: for work that can still complete, and briefly for the
+ * store.
+ */
 final class ShutdownWaits implements AutoCloseable {
 
-    /** For all calls together. Closing the store and silent links may take three more seconds. */
+    /**
+     * The total timeout for all store calls. Closing the store and unresponsive links may take another three seconds.
+     */
     private static final long STORE_TIMEOUT_MILLIS = 1_500;
 
     private static final long POLL_MILLIS = 100;
@@ -27,23 +32,28 @@ final class ShutdownWaits implements AutoCloseable {
     private final CompletableFuture<Boolean> storeTimeout = new CompletableFuture<>();
     private volatile boolean isClosed;
 
-    /** On the closing thread. Does not wait for operations of that thread. */
+    /**
+     * Must be called on the thread that closes the application. Does not wait for operations running on that thread.
+     */
     CompletableFuture<?> forOperations(AtomicOperationExecutor executor) {
         CompletableFuture<?> finished = executor.finish();
         if (executor.current().isEmpty()) {
             return finished;
         }
         String closing = RunningBody.threadName();
-        // Queued operations may need the turn of the closing thread
+        // Queued operations may be waiting for the turn that the closing thread holds
         return until(() -> executor.operations().stream()
                 .filter(operation ->
                         operation.state() != OperationState.WAITING && operation.state() != OperationState.QUEUED)
                 .allMatch(operation -> closing.equals(operation.thread())));
     }
 
-    /** On the closing thread. Does not wait for minimum holds, which the store keeps when the manager closes. */
+    /**
+     * Must be called on the thread that closes the application. Does not wait for minimum holds, which the store
+     * maintains after the manager has closed.
+     */
     CompletableFuture<?> forLocks(DistributedLockManager locks) {
-        // Outside a frame, the closing thread may have passed its leases to other threads
+        // Outside a lock scope, the closing thread may have passed its leases to other threads
         Thread closing = locks.current().isPresent() ? Thread.currentThread() : null;
         Predicate<Thread> isStuck = thread -> thread.equals(closing) || RunningBody.isExiting(thread);
         CompletableFuture<?> released = locks.whenIdle();
@@ -63,7 +73,10 @@ final class ShutdownWaits implements AutoCloseable {
                 .noneMatch(isStuck);
     }
 
-    /** Completes with the call, or at a timeout that counts from the first of these calls. */
+    /**
+     * Returns a future that completes with the call, or when the shared timeout expires. The timeout starts with the
+     * first call of this method.
+     */
     CompletableFuture<Object> forStore(CompletableFuture<?> call) {
         return CompletableFuture.anyOf(
                 call, storeTimeout.completeOnTimeout(true, STORE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));
@@ -83,14 +96,14 @@ final class ShutdownWaits implements AutoCloseable {
         }
     }
 
-    /** A pooled thread would outlive the application. */
+    /** Uses a new thread, because a pooled thread would outlive the application. */
     private static void startThread(Runnable task) {
         Thread thread = new Thread(task, "coordination-shutdown");
         thread.setDaemon(true);
         thread.start();
     }
 
-    /** Ends the polling for work that has outlasted the application. */
+    /** Stops polling for work that is still running after the application has closed. */
     @Override
     public void close() {
         isClosed = true;

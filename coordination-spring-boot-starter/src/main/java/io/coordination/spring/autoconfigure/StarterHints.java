@@ -13,7 +13,9 @@ import org.springframework.aot.hint.TypeReference;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** Hints for native images: scripts, and classes by which the starter detects optional libraries. */
+/**
+ * Registers native image hints for the scripts, and for the classes that the starter uses to detect optional libraries.
+ */
 final class StarterHints implements RuntimeHintsRegistrar {
 
     private static final List<String> LIBRARIES = List.of(
@@ -39,14 +41,14 @@ final class StarterHints implements RuntimeHintsRegistrar {
 
     @Override
     public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
-        // In Spring 6, the second pattern needs a folder
+        // In Spring 6, the second pattern matches only files in a subdirectory
         hints.resources().registerPattern("io/coordination/jdbc/*.sql");
         hints.resources().registerPattern("io/coordination/jdbc/**/*.sql");
         hints.resources().registerPattern("io/coordination/jdbc/liquibase.yaml");
         hints.resources().registerPattern("io/coordination/redis/*.lua");
         hints.resources().registerPattern("io/coordination/spring/page/page.*");
         for (String name : SpringTasks.WRAPPERS) {
-            // One by one, because Spring 6 and 7 have different categories for all fields
+            // Register the fields individually, because Spring 6 and 7 use different member categories for all fields
             ifPresent(
                     name,
                     classLoader,

@@ -9,13 +9,16 @@ import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-/** Whether a database has shared states. The script of all tables creates their table also for applications that keep them elsewhere. */
+/**
+ * Whether a database contains shared states. The combined schema script creates the state table even for applications
+ * that store their states elsewhere.
+ */
 enum StateRows {
     NO_TABLE,
     EMPTY_TABLE,
     PRESENT;
 
-    /** On a connection of its own: PostgreSQL would give up the transaction of the caller if the table is missing. */
+    /** Uses a separate connection, because PostgreSQL would abort the caller's transaction if the table is missing. */
     static StateRows in(DataSource dataSource, String table) {
         try (Connection own = dataSource.getConnection()) {
             JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(own, true));
@@ -27,7 +30,7 @@ enum StateRows {
         } catch (BadSqlGrammarException missing) {
             return NO_TABLE;
         } catch (SQLException silent) {
-            throw new CannotGetJdbcConnectionException("The database does not say whether it has " + table, silent);
+            throw new CannotGetJdbcConnectionException("Could not determine whether the database has the table " + table, silent);
         }
     }
 }

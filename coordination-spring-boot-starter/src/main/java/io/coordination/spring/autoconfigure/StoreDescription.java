@@ -1,4 +1,7 @@
 package io.coordination.spring.autoconfigure;
 
-/** How endpoints and logs name a store, and the place of its locks. The class that wires a store defines it. */
+/**
+ * The name of a store and the location of its locks, as shown in endpoints and logs. Defined by the configuration class
+ * that sets up the store.
+ */
 record StoreDescription(String name, String scope) {}

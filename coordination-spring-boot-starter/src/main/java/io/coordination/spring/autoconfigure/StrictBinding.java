@@ -26,8 +26,8 @@ import org.springframework.validation.Errors;
 import org.springframework.validation.Validator;
 
 /**
- * Binds the properties under {@code coordination}, and reports all wrong ones at once. Spring Boot alone stops at the first one that it cannot read. Other properties
- * pass through unchanged.
+ * Binds the properties under {@code coordination} and reports all invalid ones together, whereas Spring Boot stops at
+ * the first property that it cannot convert. Other properties pass through unchanged.
  */
 final class StrictBinding implements ConfigurationPropertiesBindHandlerAdvisor {
 
@@ -44,7 +44,10 @@ final class StrictBinding implements ConfigurationPropertiesBindHandlerAdvisor {
         return new Diversion(others);
     }
 
-    /** A handler cannot change the sources of its binder. So this one lets Spring Boot's binder skip our properties, and returns those of a second binder. */
+    /**
+     * A handler cannot change the sources of its binder, so this handler makes Spring Boot's binder skip the
+     * coordination properties and returns the result of a second binder.
+     */
     private final class Diversion extends AbstractBindHandler {
 
         private final BindHandler others;
@@ -122,7 +125,7 @@ final class StrictBinding implements ConfigurationPropertiesBindHandlerAdvisor {
         return new PropertySourcesPlaceholdersResolver(all);
     }
 
-    /** Without problems Spring Boot validates the properties itself. */
+    /** Reports the collected problems. If there are none, Spring Boot validates the properties itself. */
     private record Report(Map<ConfigurationPropertyName, String> problems) implements Validator {
 
         @Override

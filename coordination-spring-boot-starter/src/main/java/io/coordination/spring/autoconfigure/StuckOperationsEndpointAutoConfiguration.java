@@ -11,7 +11,9 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 
-/** The endpoint that retries and resolves stuck durable operations, if access to it is enabled. */
+/**
+ * Auto-configuration for the endpoint that retries and resolves stuck durable operations, if access to it is enabled.
+ */
 @AutoConfiguration(after = DurableOperationsAutoConfiguration.class)
 @ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class})
 @ConditionalOnBean(DurableOperations.class)

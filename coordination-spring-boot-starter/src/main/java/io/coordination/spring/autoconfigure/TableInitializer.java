@@ -44,14 +44,17 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.datasource.init.UncategorizedScriptException;
 
 /**
- * Creates a table of coordination. If the database does not answer, the application starts without the
- * table, which is created as soon as the database answers.
+ * Creates a coordination table. If the database is unavailable, the application starts without the table, and the table
+ * is created as soon as the database responds.
  */
 final class TableInitializer extends AbstractScriptDatabaseInitializer implements DisposableBean {
 
     private static final Logger log = LoggerFactory.getLogger(TableInitializer.class);
 
-    /** If several instances create the table at the same time, only one succeeds. The others find the table at their next attempt. */
+    /**
+     * If several instances create the table concurrently, only one succeeds. The others find the table on their next
+     * attempt.
+     */
     private static final int ATTEMPTS = 5;
 
     private static final long PAUSE = TimeUnit.SECONDS.toNanos(1);
@@ -65,7 +68,7 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
     private volatile boolean isWaiting;
     private volatile boolean isClosed;
 
-    /** A table of coordination, with the script on the class path that creates it, and its name there. */
+    /** A coordination table, with the class path script that creates it and its name in that script. */
     enum Table {
         LOCK(LockTable.SCRIPT, LockTable.DEFAULT_NAME, Jdbc::lockTable),
         FENCE(FenceTable.SCRIPT, FenceTable.DEFAULT_NAME, Jdbc::fenceTable),
@@ -73,12 +76,12 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
         STATE(StateTable.SCRIPT, StateTable.DEFAULT_NAME, Jdbc::stateTable),
         MAILBOX(MailboxTable.SCRIPT, MailboxTable.DEFAULT_NAME, Jdbc::mailboxTable),
         OUTBOX(OutboxTable.SCRIPT, OutboxTable.DEFAULT_NAME, Jdbc::outboxTable),
-        /** Several tables, whose names begin with that of the outbox. An application works without them. */
+        /** Several optional tables whose names start with the name of the outbox table. */
         DURABLE(JdbcDurableStore.SCRIPT, OutboxTable.DEFAULT_NAME, Jdbc::outboxTable),
         /** Several tables, which are created when the first durable operation is registered. */
         OPERATION(JournalTable.SCRIPT, JournalTable.DEFAULT_NAME, jdbc -> JournalTable.DEFAULT_NAME),
 
-        /** Created for the first scheduled job. An application works without it. */
+        /** An optional table that is created for the first scheduled job. */
         JOB(JobTable.SCRIPT, JobTable.DEFAULT_NAME, Jdbc::jobTable);
 
         private final String script;
@@ -91,13 +94,15 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
             this.property = property;
         }
 
-        /** The name that the property gives. */
+        /** Returns the configured table name. */
         String name(Jdbc jdbc) {
             return property.apply(jdbc);
         }
     }
 
-    /** @param precondition runs before the table is created, and throws if it must not be */
+    /**
+     * @param precondition runs before the table is created, and throws an exception if the table must not be created
+     */
     TableInitializer(Table table, Jdbc jdbc, DataSource dataSource, Runnable precondition) {
         this(table, table.name(jdbc), jdbc, dataSource, precondition);
     }
@@ -115,17 +120,17 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
         return dataSource;
     }
 
-    /** {@return whether the table may still be missing, as the database did not answer} */
+    /** {@return whether the table may still be missing because the database was unavailable} */
     boolean isLate() {
         return isLate;
     }
 
-    /** {@return whether the table is still to be created when the database answers} */
+    /** {@return whether the creation of the table is still waiting for the database to respond} */
     boolean isWaiting() {
         return isWaiting;
     }
 
-    /** By its address if possible: that needs no connection for each table. */
+    /** Checks the URL if possible, which avoids opening a connection for each table. */
     @Override
     protected boolean isEmbeddedDatabase() {
         SimpleDriverDataSource settings = PoolAddress.of(dataSource);
@@ -139,7 +144,7 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
         ResourceDatabasePopulator ours = new ResourceDatabasePopulator();
         scripts.forEach(script -> ours.addScript(withName(script)));
         ours.setSqlScriptEncoding(StandardCharsets.UTF_8.name());
-        // Keeps comments in the script, which Spring removes: MySQL and MariaDB read settings in them
+        // Preserve block comments, which Spring would strip, because MySQL and MariaDB read settings from them
         ours.setBlockCommentStartDelimiter("/*-");
         try {
             create(ours);
@@ -150,7 +155,7 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
             }
             isLate = true;
             isWaiting = true;
-            log.info("The database does not answer. The table {} is created as soon as it does.", name);
+            log.info("The database is not responding. The table {} will be created as soon as it does.", name);
             Workers.onDemand("coordination-tables").execute(() -> {
                 createLater(ours);
                 isWaiting = false;
@@ -158,7 +163,10 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
         }
     }
 
-    /** An application that has only added the starter must start on any embedded database. */
+    /**
+     * Fails the startup or continues without the table. An application that has merely added the starter must start on
+     * any embedded database.
+     */
     private void failOrGoOnWithout(DataAccessException failure) {
         if (table == Table.DURABLE || table == Table.JOB) {
             log.debug("The optional tables of {} could not be created", table.script, failure);
@@ -168,9 +176,7 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
         try (Connection connection = dataSource.getConnection()) {
             JdbcLeaseStore.checkDatabase(connection);
         } catch (IllegalStateException unsupported) {
-            String reason = "The script of the table " + name
-                    + " is for PostgreSQL, MariaDB, MySQL and H2, and fails on this database."
-                    + " Only the features that use the table need it." + advice;
+            String reason = "The script for the table " + name + " supports PostgreSQL, MariaDB, MySQL and H2, and fails on this database." + " The table is required only by the features that use it." + advice;
             if (isRequired) {
                 throw new InvalidConfigurationPropertyValueException(
                         "coordination.jdbc.initialize-schema", "always", reason);
@@ -190,7 +196,7 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
         try (Connection connection = dataSource.getConnection()) {
             return " " + new TableScript(connection, name, table.nameInScript).howToCreate();
         } catch (SQLException silent) {
-            log.debug("The database does not say which script it needs", silent);
+            log.debug("Could not determine which script the database needs", silent);
             return "";
         }
     }
@@ -216,7 +222,7 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
                 return scripts;
             });
         } catch (SQLException silent) {
-            throw new CannotGetJdbcConnectionException("No connection to create the table " + name, silent);
+            throw new CannotGetJdbcConnectionException("Could not obtain a connection to create the table " + name, silent);
         }
     }
 
@@ -235,7 +241,7 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
         }
     }
 
-    /** No connection, or a broken one. */
+    /** Whether a connection could not be obtained or was lost. */
     static boolean isAway(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof SQLException sql

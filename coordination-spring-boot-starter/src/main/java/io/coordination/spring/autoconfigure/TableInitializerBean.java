@@ -5,8 +5,9 @@ import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.DatabaseInitializationSettings;
 
 /**
- * Runs a {@link TableInitializer} as a bean. Spring Boot recognizes the superclass, and creates this bean after the migrations and before the
- * beans that use the database. A class of its own, because an application with R2DBC lacks that superclass.
+ * Runs a {@link TableInitializer} as a bean. Spring Boot recognizes the superclass, and creates this bean after the
+ * migrations and before the beans that use the database. This is a separate class because the superclass is not
+ * available in an R2DBC application.
  */
 final class TableInitializerBean extends DataSourceScriptDatabaseInitializer implements DisposableBean {
 

@@ -16,16 +16,15 @@ import org.slf4j.LoggerFactory;
 import org.springframework.core.env.Environment;
 
 /**
- * Finds the settings of a topic, also those that only environment variables give. A durable topic needs its exact name at the start, because the tables are read by
- * that name.
+ * Looks up the settings of a topic, including those defined only by environment variables. The exact name of a durable
+ * topic must be known at startup, because the tables are queried by that name.
  */
 final class TopicSettings {
 
     private static final Logger log = LoggerFactory.getLogger(TopicSettings.class);
 
     private static final String SPELL_IT =
-            " A durable topic needs its exact name: give it an entry under coordination.messages.topics in a configuration file, or in"
-                    + " SPRING_APPLICATION_JSON.";
+            " A durable topic must be configured with its exact name: add an entry under" + " coordination.messages.topics in a configuration file or in SPRING_APPLICATION_JSON.";
 
     private final Map<String, Topic> topics;
     private final Set<String> durable;
@@ -38,13 +37,13 @@ final class TopicSettings {
         variables = EnvironmentVariables.of(environment).names(NamedSection.TOPICS);
     }
 
-    /** The subscriber as the operator wants it. */
+    /** Returns the subscriber with the configured topic settings applied. */
     Subscriber<?> configured(Subscriber<?> subscriber) {
         Topic topic = topics.get(variables.entryFor(subscriber.topic()));
         return topic == null ? subscriber : subscriber.withOptions(topic.over(subscriber.options()));
     }
 
-    /** The entry that says when the messages of a topic leave. */
+    /** Returns the key of the entry that determines when the messages of a topic are sent. */
     String entryForPublishing(String topic) {
         String entry = variables.entryFor(topic);
         if (entry.equals(topic) || !durable.contains(entry)) {
@@ -60,13 +59,12 @@ final class TopicSettings {
         return topic;
     }
 
-    /** @throws IllegalStateException if it is not clear which topic a variable means */
+    /** @throws IllegalStateException if it is ambiguous which topic a variable refers to */
     void check(Set<String> subscribed) {
         List<String> problems = new ArrayList<>(variables.ambiguities(subscribed));
         for (Variable variable : variables.byLetters().values()) {
             if (durable.contains(variable.entry()) && !isExact(variable, variable.fitting(subscribed))) {
-                problems.add("The environment variable " + variable.name() + " is read as a setting of the topic \""
-                        + variable.entry() + "\", which has no listener here." + SPELL_IT);
+                problems.add("The environment variable " + variable.name() + " is read as a setting of the topic \"" + variable.entry() + "\", which has no listener on this instance." + SPELL_IT);
             }
         }
         if (!problems.isEmpty()) {
@@ -76,12 +74,11 @@ final class TopicSettings {
         topics.keySet().stream()
                 .filter(topic -> !used.contains(topic))
                 .forEach(topic -> log.debug(
-                        "coordination.messages.topics has settings for the topic \"{}\", which nobody subscribes to at"
-                                + " start-up",
+                        "coordination.messages.topics has settings for the topic \"{}\", which has no" + " subscriber at startup",
                         topic));
     }
 
-    /** Without a listener, only a name of one word is taken as it is. */
+    /** If the topic has no listener, only a single-word name is considered exact. */
     private static boolean isExact(Variable variable, List<String> subscribed) {
         return subscribed.isEmpty()
                 ? variable.name().toLowerCase(Locale.ROOT).contains("_" + variable.entry() + "_")

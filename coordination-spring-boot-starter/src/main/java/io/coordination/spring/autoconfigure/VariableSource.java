@@ -10,10 +10,10 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 
 /**
- * Environment variables, some of them under other names.
+ * A view of the environment variables in which some are exposed under different names.
  *
- * @param hidden {@code original} is not asked for these names, nor for those under them
- * @param added takes the place of hidden variables
+ * @param hidden the names that are not looked up in {@code original}, including their descendants
+ * @param added the properties that replace the hidden variables
  */
 record VariableSource(
         IterableConfigurationPropertySource original,

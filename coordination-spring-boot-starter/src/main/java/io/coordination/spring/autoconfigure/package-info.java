@@ -1,4 +1,4 @@
-/** The auto-configurations, and the properties they read. */
+/** The auto-configurations and their configuration properties. */
 @NullMarked
 package io.coordination.spring.autoconfigure;
 
