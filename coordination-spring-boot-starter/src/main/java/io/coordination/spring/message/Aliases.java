@@ -17,14 +17,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
-/** Names that the two generations of Jackson spell differently. A reader accepts all spellings, and prefers its own. */
+/**
+ * Aliases for names that Jackson 2 and Jackson 3 spell differently. Deserialization accepts all spellings and prefers
+ * the native one.
+ */
 final class Aliases {
 
     private static final Pattern SETTER_WITH_CAPITALS = Pattern.compile("set((\\p{Lu}{2,})(.*))");
 
     private Aliases() {}
 
-    /** Jackson 2 writes the name of an enum constant, and Jackson 3 its {@code toString()}. */
+    /** Jackson 2 writes the name of an enum constant, whereas Jackson 3 writes its {@code toString()} value. */
     static void addTo(String[][] aliases, Enum<?>[] constants) {
         for (int i = 0; i < constants.length; i++) {
             aliases[i] = Stream.concat(
@@ -36,9 +39,9 @@ final class Aliases {
     }
 
     /**
-     * Jackson 2 names the property of {@code setETag} "etag", and Jackson 3 "eTag" or "ETag".
+     * Jackson 2 names the property of {@code setETag} "etag", whereas Jackson 3 names it "eTag" or "ETag".
      *
-     * @return null for other members, and if an annotation names the property
+     * @return the aliases, or null if the member is not such a setter or an annotation names the property
      */
     static <N> @Nullable List<N> of(
             @Nullable AnnotatedElement member,

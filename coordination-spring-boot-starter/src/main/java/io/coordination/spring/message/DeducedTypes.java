@@ -16,8 +16,9 @@ import tools.jackson.databind.jsontype.impl.StdTypeResolverBuilder;
 import tools.jackson.databind.jsontype.impl.TypeNameIdResolver;
 
 /**
- * Lets {@code @JsonTypeInfo(use = DEDUCTION)} work although class names are refused. Jackson loads the deduced subtype by its class name. Here that name is only looked
- * up among the declared subtypes, so a payload still cannot load a class.
+ * Makes {@code @JsonTypeInfo(use = DEDUCTION)} work even though class names are rejected. Jackson normally loads the
+ * deduced subtype by class name. This class looks that name up only among the declared subtypes, so a payload still
+ * cannot load arbitrary classes.
  */
 final class DeducedTypes extends NopAnnotationIntrospector {
 

@@ -71,7 +71,7 @@ final class ErasedTypeIds extends SerializationContexts {
             return withId(super.findContentValueSerializer(type, property), constructType(type), property);
         }
 
-        /** @param property null within a payload that is itself a collection, a map or the like */
+        /** @param property null if the payload itself is a collection, map or similar container */
         private ValueSerializer<Object> withId(
                 ValueSerializer<Object> serializer, JavaType type, @Nullable BeanProperty property) {
             TypeSerializer id = property == null || isErased(property.getMember()) ? findTypeSerializer(type) : null;
@@ -84,7 +84,7 @@ final class ErasedTypeIds extends SerializationContexts {
                     : new TypeIdWriter(serializer, id.forProperty(this, property));
         }
 
-        /** An annotation on the property decides for itself, also that there is no id. */
+        /** An annotation on the property takes precedence, even if it specifies that no type id is written. */
         private boolean isErased(@Nullable AnnotatedMember property) {
             return property != null
                     && getAnnotationIntrospector().findPolymorphicTypeInfo(getConfig(), property) == null

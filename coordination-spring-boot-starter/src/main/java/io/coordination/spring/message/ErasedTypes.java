@@ -13,8 +13,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for the type ids that Jackson omits in generic payloads. Jackson writes an id if the declared type of a value has {@code @JsonTypeInfo}. The publisher of an
- * {@code Envelope<Payment>} has only the erased type, but the listener needs the id. So a value whose declared type is erased gets the id of its own class.
+ * The rules for adding the type ids that Jackson omits in generic payloads. Jackson writes an id only if the declared
+ * type of a value has {@code @JsonTypeInfo}. The publisher of an {@code Envelope<Payment>} knows only the erased type,
+ * but the listener needs the id. A value whose declared type is erased is therefore written with the id of its runtime
+ * class.
  */
 final class ErasedTypes {
 
@@ -39,12 +41,15 @@ final class ErasedTypes {
         return type instanceof TypeVariable;
     }
 
-    /** Listeners refuse class names. Without one they can still read the value as its {@code defaultImpl}. */
+    /** Listeners reject class names. If the id is omitted, they can still read the value as its {@code defaultImpl}. */
     static boolean isClassName(JsonTypeInfo.Id kind) {
         return kind == JsonTypeInfo.Id.CLASS || kind == JsonTypeInfo.Id.MINIMAL_CLASS;
     }
 
-    /** The method of Jackson's base class throws. A serializer that does not override it may write the id as an ordinary property. */
+    /**
+     * The implementation in Jackson's base class throws an exception. A serializer that does not override it may write
+     * the id as an ordinary property.
+     */
     static boolean canWriteId(Object serializer, Class<?> baseClass) {
         return Arrays.stream(serializer.getClass().getMethods())
                 .noneMatch(method ->

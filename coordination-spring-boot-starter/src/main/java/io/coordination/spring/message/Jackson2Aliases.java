@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Gives {@link Aliases} to Jackson 2. */
+/** Applies {@link Aliases} to Jackson 2. */
 final class Jackson2Aliases extends NopAnnotationIntrospector {
 
     private static final long serialVersionUID = 1L;

@@ -37,7 +37,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 
-/** A mapper of Jackson 2. It throws Jackson's checked exceptions within an {@code UncheckedIOException}. */
+/** A {@link Mapper} for Jackson 2. Jackson's checked exceptions are wrapped in an {@code UncheckedIOException}. */
 final class Jackson2Mapper implements Mapper {
 
     private static final ObjectReader PLAIN =
@@ -51,7 +51,7 @@ final class Jackson2Mapper implements Mapper {
 
     static Mapper of(BeanFactory beans) {
         ObjectMapper bean = beans.getBeanProvider(ObjectMapper.class).getIfUnique();
-        // Mappers for XML, YAML and CBOR have this type too
+        // Mappers for XML, YAML and CBOR are also of this type
         if (bean == null
                 || !JsonFactory.FORMAT_NAME_JSON.equals(bean.getFactory().getFormatName())) {
             return of(new ObjectMapper().findAndRegisterModules());
@@ -63,7 +63,7 @@ final class Jackson2Mapper implements Mapper {
         return new Jackson2Mapper(withRules(new ObjectMapper()).registerModule(Jackson2Modules.reportedTimes()));
     }
 
-    /** @param original whose modules and other settings are taken over; it is not changed */
+    /** @param original the mapper whose modules and settings are copied; it is not modified */
     static Mapper of(ObjectMapper original) {
         return new Jackson2Mapper(withRules(new Copy(original)
                 .registerModules(Jackson2Modules.builtIntoJackson3())
@@ -71,7 +71,7 @@ final class Jackson2Mapper implements Mapper {
     }
 
     private static ObjectMapper withRules(ObjectMapper mapper) {
-        // An application that has replaced this lookup keeps its own
+        // Keep a custom serializer provider if the application has set one
         if (mapper.getSerializerProvider() instanceof DefaultSerializerProvider.Impl standard) {
             mapper.setSerializerProvider(new Jackson2TypeIds(standard));
         }
@@ -82,7 +82,7 @@ final class Jackson2Mapper implements Mapper {
                                 additions, mapper.getSerializationConfig().getAnnotationIntrospector()),
                         AnnotationIntrospector.pair(
                                 additions, mapper.getDeserializationConfig().getAnnotationIntrospector()))
-                // Without rules it allows no type
+                // A validator without rules allows no types
                 .setPolymorphicTypeValidator(
                         BasicPolymorphicTypeValidator.builder().build())
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -231,12 +231,12 @@ final class Jackson2Mapper implements Mapper {
             Object unused = mapper.readValue("{}", mapper.constructType(type));
             return null;
         } catch (IOException | RuntimeException failure) {
-            // Other failures are about the empty object
+            // Other failures are caused by the empty test input
             return failure instanceof InvalidDefinitionException ? failure : null;
         }
     }
 
-    /** {@code ObjectMapper.copy()} throws for a subclass of the application that does not override it. */
+    /** Needed because {@code ObjectMapper.copy()} fails for application subclasses that do not override it. */
     private static final class Copy extends ObjectMapper {
 
         private static final long serialVersionUID = 1L;

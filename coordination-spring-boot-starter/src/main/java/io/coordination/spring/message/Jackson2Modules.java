@@ -17,7 +17,7 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Modules that give Jackson 2 the abilities that Jackson 3 has by itself. */
+/** Modules that add Jackson 3's built-in features to Jackson 2. */
 final class Jackson2Modules {
 
     private static final Set<String> STANDARD = Set.of(
@@ -27,7 +27,7 @@ final class Jackson2Modules {
 
     private Jackson2Modules() {}
 
-    /** Returns those that are on the class path. A mapper ignores a module that it has already. */
+    /** Returns the standard modules that are on the classpath. A mapper ignores modules that are already registered. */
     static List<Module> builtIntoJackson3() {
         return ServiceLoader.load(Module.class).stream()
                 .filter(module -> STANDARD.contains(module.type().getName()))
@@ -35,7 +35,10 @@ final class Jackson2Modules {
                 .toList();
     }
 
-    /** Jackson 3 writes a month as its number from 1, which Jackson 2 would read as an index from 0. Both read its name. */
+    /**
+     * Jackson 3 writes a month as a one-based number, which Jackson 2 would read as a zero-based index. Both versions
+     * can read the month's name.
+     */
     static Module months() {
         return new SimpleModule("coordination-months")
                 .addSerializer(Month.class, ToStringSerializer.instance)
@@ -44,7 +47,10 @@ final class Jackson2Modules {
                         parsing(text -> text.matches("\\d+") ? Month.of(Integer.parseInt(text)) : Month.valueOf(text)));
     }
 
-    /** Jackson 3 writes a language tag. Each generation would misread the script in the other one's form. */
+    /**
+     * Writes locales as language tags, as Jackson 3 does. Otherwise, each version would misread the script in the other
+     * version's format.
+     */
     static Module locales() {
         return new SimpleModule("coordination-locales")
                 .addSerializer(new ToStringSerializerBase(Locale.class) {
@@ -56,7 +62,7 @@ final class Jackson2Modules {
                 .addDeserializer(Locale.class, parsing(text -> Locale.forLanguageTag(text.replace('_', '-'))));
     }
 
-    /** The starter's own records have these two types, and the application may lack the module for {@code java.time}. */
+    /** The starter's own records use these two types, and the application may not have the {@code java.time} module. */
     static Module reportedTimes() {
         return new SimpleModule("coordination-times")
                 .addSerializer(Instant.class, ToStringSerializer.instance)
@@ -72,7 +78,7 @@ final class Jackson2Modules {
                 return json.currentToken().isScalarValue()
                         ? parse.apply(json.getText())
                         : context.reportInputMismatch(
-                                this, "The value must be a text, but begins with %s", json.getText());
+                                this, "The value must be a string, but starts with %s", json.getText());
             }
         };
     }

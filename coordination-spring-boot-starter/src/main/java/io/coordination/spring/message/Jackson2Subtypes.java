@@ -21,7 +21,10 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Lets Jackson 2 find the subtypes of a sealed type, as Jackson 3 does, and deduce a subtype by the rule of {@link DeducedTypes}. */
+/**
+ * Lets Jackson 2 find the subtypes of a sealed type, as Jackson 3 does, and deduce subtypes in the same way as
+ * {@link DeducedTypes}.
+ */
 final class Jackson2Subtypes extends NopAnnotationIntrospector {
 
     private static final long serialVersionUID = 1L;

@@ -23,7 +23,7 @@ final class Jackson2TypeIds extends DefaultSerializerProvider {
 
     private static final long serialVersionUID = 1L;
 
-    /** Takes over the serializers for null and for keys. */
+    /** Copies the null and key serializers of the original. */
     Jackson2TypeIds(DefaultSerializerProvider original) {
         super(original);
     }

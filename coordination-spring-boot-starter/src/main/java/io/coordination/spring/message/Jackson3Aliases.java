@@ -8,7 +8,7 @@ import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.introspect.NopAnnotationIntrospector;
 
-/** Gives {@link Aliases} to Jackson 3. */
+/** Applies {@link Aliases} to Jackson 3. */
 final class Jackson3Aliases extends NopAnnotationIntrospector {
 
     private static final long serialVersionUID = 1L;

@@ -36,7 +36,7 @@ import tools.jackson.databind.jsontype.TypeSerializer;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.std.ToStringSerializer;
 
-/** A mapper of Jackson 3. */
+/** A {@link Mapper} for Jackson 3. */
 final class Jackson3Mapper implements Mapper {
 
     private final JsonMapper mapper;
@@ -54,15 +54,15 @@ final class Jackson3Mapper implements Mapper {
         return of(new JsonMapper());
     }
 
-    /** @param original whose modules and other settings are taken over; it is not changed */
+    /** @param original the mapper whose modules and settings are copied; it is not modified */
     static Mapper of(JsonMapper original) {
         JsonMapper.Builder builder = original.rebuild();
-        // An application that has replaced this lookup keeps its own
+        // Keep custom serialization contexts if the application has set them
         if (builder.serializationContexts().getClass() == SerializationContexts.DefaultImpl.class) {
             builder.serializationContexts(new ErasedTypeIds());
         }
         if (!builder.isEnabled(DateTimeFeature.ONE_BASED_MONTHS)) {
-            // Other instances would read an index from 0 as the month before
+            // Other instances would read a zero-based index as the previous month
             builder.addModule(
                     new SimpleModule("coordination-months").addSerializer(Month.class, ToStringSerializer.instance));
         }
@@ -70,7 +70,7 @@ final class Jackson3Mapper implements Mapper {
                 .annotationIntrospector(AnnotationIntrospectorPair.create(
                         new Jackson3Aliases(),
                         AnnotationIntrospectorPair.create(builder.annotationIntrospector(), new DeducedTypes())))
-                // Without rules it allows no type
+                // A validator without rules allows no types
                 .polymorphicTypeValidator(
                         BasicPolymorphicTypeValidator.builder().build())
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -198,7 +198,7 @@ final class Jackson3Mapper implements Mapper {
             Object unused = mapper.readValue("{}", mapper.constructType(type));
             return null;
         } catch (RuntimeException failure) {
-            // Other failures are about the empty object
+            // Other failures are caused by the empty test input
             return failure instanceof InvalidDefinitionException ? failure : null;
         }
     }

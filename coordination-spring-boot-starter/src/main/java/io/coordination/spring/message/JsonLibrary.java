@@ -7,19 +7,22 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.util.ClassUtils;
 
-/** The generation of Jackson that writes the JSON of an application. Each reads what the other one writes. */
+/** The Jackson version that an application uses for JSON. Each version can read the output of the other. */
 public enum JsonLibrary {
     JACKSON_3,
     JACKSON_2,
 
-    /** The methods that return a codec throw an {@code IllegalStateException}. */
+    /** Jackson is not available. The methods that return a codec throw an {@code IllegalStateException}. */
     NONE;
 
-    /** The end of an error that is caused by {@link #NONE}. */
+    /** The advice appended to error messages caused by {@link #NONE}. */
     public static final String HOW_TO_ADD =
             "Add spring-boot-starter-jackson, or spring-boot-starter-json on Spring Boot 3.";
 
-    /** {@return the library on the class path} If both are there, it is the one that this Spring Boot configures by default. */
+    /**
+     * {@return the library on the classpath} If both are present, returns the one that the running Spring Boot version
+     * configures by default.
+     */
     public static JsonLibrary of(@Nullable ClassLoader classLoader) {
         boolean has2 = ClassUtils.isPresent("com.fasterxml.jackson.databind.ObjectMapper", classLoader);
         if (has2 && SpringBootVersion.getVersion().startsWith("3.")) {
@@ -31,7 +34,10 @@ public enum JsonLibrary {
         return has2 ? JACKSON_2 : NONE;
     }
 
-    /** {@return a codec by the rules of {@link JsonPayloadCodec}, with the settings of the application's mapper} */
+    /**
+     * {@return a codec that follows the rules of {@link JsonPayloadCodec} and uses the settings of the application's
+     * mapper}
+     */
     public PayloadCodec payloadCodec(BeanFactory beans) {
         return new JsonPayloads(mapperOf(beans));
     }
@@ -41,7 +47,7 @@ public enum JsonLibrary {
         return new JsonValueCodec(mapperOf(beans));
     }
 
-    /** {@return a codec for the starter's own records, which no setting of the application changes} */
+    /** {@return a codec for the starter's own records, independent of the application's settings} */
     public PayloadCodec internalCodec() {
         return new JsonPayloads(
                 switch (this) {

@@ -9,21 +9,24 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Writes payloads as JSON, and reads them as the type that their subscriber has declared. A {@code String} and a {@code byte[]} are written and
- * read as they are: JSON of a payload can be read as a text, and a text that is JSON as any type.
+ * Writes payloads as JSON and reads them as the type that the subscriber declares. {@code String} and {@code byte[]}
+ * payloads are passed through unchanged, so any JSON payload can be read as a string, and a string that contains JSON
+ * can be read as any type.
  *
- * <p>Nothing that comes over the network names a class: default typing is off, and class names that an annotation asks for are refused.
- * Properties that the declared type does not have are ignored, and numbers that are missing are zero, so that instances of two versions understand each other.
+ * <p>Data from the network never selects a class: default typing is disabled, and class names requested by annotations
+ * are rejected. Unknown properties are ignored and missing numbers default to zero, so that instances running different
+ * versions stay compatible.
  *
- * <p>A value with {@code @JsonTypeInfo} has its type id also within a generic payload, such as an {@code Envelope<Payment>} or a {@code Map<String, Payment>}.
+ * <p>A value with {@code @JsonTypeInfo} keeps its type id even inside a generic payload, such as an
+ * {@code Envelope<Payment>} or a {@code Map<String, Payment>}.
  *
- * <p>Safe for any thread.
+ * <p>Thread-safe.
  */
 public final class JsonPayloadCodec implements PayloadCodec {
 
     private final JsonPayloads payloads;
 
-    /** @param mapper whose modules and other settings are taken over; it is not changed */
+    /** @param mapper the mapper whose modules and settings are copied; it is not modified */
     public JsonPayloadCodec(JsonMapper mapper) {
         this.payloads = new JsonPayloads(Jackson3Mapper.of(mapper));
     }
@@ -31,7 +34,7 @@ public final class JsonPayloadCodec implements PayloadCodec {
     /**
      * {@inheritDoc}
      *
-     * @throws tools.jackson.core.JacksonException if this is no JSON
+     * @throws tools.jackson.core.JacksonException if the value cannot be written as JSON
      */
     @Override
     public byte[] write(Object value) throws CharacterCodingException {
@@ -41,7 +44,7 @@ public final class JsonPayloadCodec implements PayloadCodec {
     /**
      * {@inheritDoc}
      *
-     * @throws tools.jackson.core.JacksonException if these bytes are no JSON of this type
+     * @throws tools.jackson.core.JacksonException if the bytes are not valid JSON for this type
      */
     @Override
     public Object read(byte[] bytes, Type type) throws CharacterCodingException {
@@ -53,7 +56,7 @@ public final class JsonPayloadCodec implements PayloadCodec {
         return payloads.read(array, offset, length, type);
     }
 
-    /** {@inheritDoc} Two types can be told apart if each has a property that the other one lacks. */
+    /** {@inheritDoc} Two types can be distinguished if each has a property that the other lacks. */
     @Override
     public @Nullable Predicate<Body> otherKind(Type declared, Type other) {
         return payloads.otherKind(declared, other);

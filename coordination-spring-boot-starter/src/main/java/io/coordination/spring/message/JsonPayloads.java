@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Implements the rules of {@link JsonPayloadCodec} for both generations of Jackson. */
+/** Implements the rules of {@link JsonPayloadCodec} for both Jackson 2 and Jackson 3. */
 final class JsonPayloads implements PayloadCodec {
 
     private final Mapper mapper;
@@ -35,7 +35,7 @@ final class JsonPayloads implements PayloadCodec {
         }
         Object value = mapper.read(array, offset, length, type);
         if (value == null) {
-            throw new IllegalArgumentException("The payload is null, and not a value of " + type.getTypeName() + ".");
+            throw new IllegalArgumentException("The payload must be a value of " + type.getTypeName() + ", but is null.");
         }
         return value;
     }

@@ -21,12 +21,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the arguments and results of durable operations as a JSON array, by the rules of {@link JsonPayloadCodec}. Safe for any thread. */
+/**
+ * Writes the arguments and results of durable operations as a JSON array, following the rules of
+ * {@link JsonPayloadCodec}. Thread-safe.
+ */
 final class JsonValueCodec implements ValueCodec {
 
     private final Mapper mapper;
 
-    /** Writes the same in all processes, where the order of a set or the generation of Jackson would make a difference. */
+    /** Produces the same output in every process, regardless of set iteration order and Jackson version. */
     private final Mapper fingerprints;
 
     @SuppressWarnings("JavaUtilDate")
@@ -56,7 +59,7 @@ final class JsonValueCodec implements ValueCodec {
         requireCreator(type, new HashSet<>());
     }
 
-    /** Jackson reports a type that it cannot create only when it reads one. */
+    /** Jackson reports that it cannot instantiate a type only when it tries to read a value. */
     private void requireCreator(Type declared, Set<String> seen) {
         Resolved type = mapper.resolve(declared);
         if (type.content() != null) {
@@ -68,7 +71,7 @@ final class JsonValueCodec implements ValueCodec {
             throw unreadable(type, failure);
         }
         if (type.rawClass().isRecord() && type.rawClass().getAnnotations().length == 0 && seen.add(type.name())) {
-            // An annotation may tell Jackson how to read a component
+            // Skip annotated components, because an annotation may customize how Jackson reads them
             Arrays.stream(type.rawClass().getRecordComponents())
                     .filter(component -> component.getAccessor().getAnnotations().length == 0)
                     .map(component -> type.memberType().apply(component.getGenericType()))
@@ -90,7 +93,7 @@ final class JsonValueCodec implements ValueCodec {
         List<@Nullable Object> copies = read(text, types);
         if (!text.equals(text(copies)) && !fingerprint(values).equals(fingerprint(copies))) {
             throw new IllegalArgumentException(
-                    "The values come back with other properties than they had, as the types " + types + ".");
+                    "The values have different properties after being read back as the types " + types + ".");
         }
         return text;
     }
@@ -117,14 +120,14 @@ final class JsonValueCodec implements ValueCodec {
         return new IllegalArgumentException("There must be one value for each of the types " + types + ".");
     }
 
-    /** Properties that are null do not count, so that a version may add one. */
+    /** Null properties are ignored, so that a new version can add a property. */
     @Override
     public String fingerprint(List<? extends @Nullable Object> values) {
         try {
             byte[] canonical = canonicalText(values).getBytes(StandardCharsets.UTF_8);
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(canonical), 0, 16);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java platform has SHA-256.", e);
+            throw new IllegalStateException("SHA-256 must be available on every Java platform.", e);
         }
     }
 

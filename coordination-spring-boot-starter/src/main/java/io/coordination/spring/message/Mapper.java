@@ -11,8 +11,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of Jackson that the codecs need, in either generation. A mapper reads only declared types, never a class name. It ignores unknown properties, and takes a
- * missing number as zero. Safe for any thread. Failures are unchecked exceptions.
+ * The Jackson features that the codecs need, independent of the Jackson version. A mapper reads only declared types,
+ * never class names. It ignores unknown properties and treats missing numbers as zero. Implementations are thread-safe
+ * and throw unchecked exceptions.
  */
 interface Mapper {
 
@@ -22,39 +23,47 @@ interface Mapper {
     @Nullable
     Object read(byte[] array, int offset, int length, Type type);
 
-    /** Reads an array, each element as the type for its index. Needs a mapper {@linkplain #forJournal for the journal}. */
+    /** Reads an array, using the type given for each index. Requires a {@linkplain #forJournal journal mapper}. */
     List<@Nullable Object> readElements(String json, IntFunction<Type> typeAt);
 
-    /** Reads JSON as maps, lists, strings, booleans and exact numbers, whatever the application has configured. */
+    /**
+     * Reads JSON as maps, lists, strings, booleans and exact numbers, regardless of the application's configuration.
+     */
     @Nullable
     Object readPlain(byte[] json);
 
-    /** Tells whether a JSON object has a property with such a name. Nested objects do not count. */
+    /** Returns whether a JSON object has a property with a matching name. Nested objects are not searched. */
     boolean hasProperty(Body json, Predicate<String> name);
 
-    /** Tells whether null or empty properties may be missing from the JSON. */
+    /** Returns whether null or empty properties may be omitted from the JSON. */
     boolean omitsProperties();
 
-    /** Returns the names and aliases of a class's properties, or none if its JSON is not known from the class. */
+    /**
+     * Returns the names and aliases of a class's properties, or an empty list if its JSON structure cannot be derived
+     * from the class.
+     */
     List<String> propertyNames(Type type);
 
     Resolved resolve(Type type);
 
-    /** Returns the reason why no JSON can be read as this type, or null if there is none. */
+    /** Returns the reason why this type cannot be deserialized, or null if it can. */
     @Nullable
     Exception definitionFailure(Type type);
 
     /** Returns a mapper that writes compact ASCII, and times as ISO text with their zones. */
     Mapper forJournal();
 
-    /** Returns a mapper that writes property names in lower case, and values and keys of these classes as the given texts. */
+    /**
+     * Returns a mapper that writes property names in lower case, and converts values and keys of the given classes to
+     * strings with the given functions.
+     */
     Mapper forFingerprints(Map<Class<?>, Function<Object, String>> texts);
 
     /**
      * A type with its type arguments.
      *
-     * @param content the type of the elements of an array, a collection, a map or an optional
-     * @param memberType resolves the variables in the type of a member
+     * @param content the element type of an array, collection, map or optional
+     * @param memberType resolves the type variables in a member's type
      */
     record Resolved(
             String name, Class<?> rawClass, @Nullable Type content, UnaryOperator<Type> memberType) {}

@@ -8,17 +8,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes JSON of another type by its properties, as a payload does not name its type.
+ * Recognizes the JSON of another type by its properties, because payloads carry no type name.
  *
  * @param own properties that only the declared type has
  * @param foreign properties that only the other type has
  */
 record OtherKind(Mapper mapper, Set<String> own, Set<String> foreign) implements Predicate<Body> {
 
-    /** Returns null if one type may be a part of the other one. */
+    /** Returns null if one type's properties may be a subset of the other's. */
     static @Nullable OtherKind of(Mapper mapper, Type declared, Type other) {
         if (mapper.omitsProperties()) {
-            // A missing property may just be empty
+            // A missing property may have been omitted because it was empty
             return null;
         }
         Set<String> own = properties(mapper, declared);
@@ -27,7 +27,7 @@ record OtherKind(Mapper mapper, Set<String> own, Set<String> foreign) implements
         return own.isEmpty() || foreign.isEmpty() ? null : new OtherKind(mapper, own, foreign);
     }
 
-    /** Empty for types whose JSON is not known from their class. */
+    /** Returns an empty set if the JSON structure cannot be derived from the class. */
     private static Set<String> properties(Mapper mapper, Type declared) {
         Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         if (!mapper.resolve(declared).rawClass().getName().startsWith("java.")) {

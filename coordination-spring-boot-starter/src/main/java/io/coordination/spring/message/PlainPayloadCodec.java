@@ -7,13 +7,13 @@ import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** Writes strings as UTF-8, and bytes as they are. For applications without a JSON mapper. Safe for any thread. */
+/** Writes strings as UTF-8 and byte arrays unchanged. Intended for applications without a JSON mapper. Thread-safe. */
 public final class PlainPayloadCodec implements PayloadCodec {
 
     /**
      * {@inheritDoc}
      *
-     * @throws IllegalArgumentException if it is neither a text nor an array of bytes
+     * @throws IllegalArgumentException if the value is neither a {@code String} nor a {@code byte[]}
      */
     @Override
     public byte[] write(Object value) throws CharacterCodingException {
@@ -21,7 +21,7 @@ public final class PlainPayloadCodec implements PayloadCodec {
             return bytes.clone();
         }
         if (value instanceof String text) {
-            // Not String.getBytes, which replaces malformed characters
+            // Avoid String.getBytes, which silently replaces malformed characters
             ByteBuffer encoded = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text));
             byte[] bytes = new byte[encoded.remaining()];
             encoded.get(bytes);
@@ -54,7 +54,6 @@ public final class PlainPayloadCodec implements PayloadCodec {
     }
 
     private static IllegalArgumentException refused(String what) {
-        return new IllegalArgumentException(what + ": without a JSON mapper there are only String and byte[]. "
-                + JsonLibrary.HOW_TO_ADD + " Or define a bean of type PayloadCodec.");
+        return new IllegalArgumentException(what + ": without a JSON mapper, only String and byte[] are supported. " + JsonLibrary.HOW_TO_ADD + " Or define a bean of type PayloadCodec.");
     }
 }

@@ -8,7 +8,7 @@ import org.springframework.beans.factory.aot.BeanRegistrationAotProcessor;
 import org.springframework.beans.factory.support.RegisteredBean;
 import org.springframework.core.ResolvableType;
 
-/** Hints for native images about the payloads of subscribers that are beans. */
+/** Registers native image hints for the payload types of subscriber beans. */
 final class SubscriberHints implements BeanRegistrationAotProcessor {
 
     @Override

@@ -9,7 +9,10 @@ import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.jsontype.TypeSerializer;
 import tools.jackson.databind.util.NameTransformer;
 
-/** Writes a value with the type id of its class, unless its declared type asks for an id. Jackson's own wrapper loses unwrapping and the test for empty values. */
+/**
+ * Writes a value with the type id of its runtime class, unless its declared type already requires an id. Jackson's own
+ * wrapper does not support unwrapping or the check for empty values.
+ */
 final class TypeIdWriter extends ValueSerializer<Object> {
 
     private final ValueSerializer<Object> serializer;
@@ -43,7 +46,7 @@ final class TypeIdWriter extends ValueSerializer<Object> {
         return changed == null ? null : new TypeIdWriter(changed, id);
     }
 
-    /** An unwrapped value has no place for an id. */
+    /** An unwrapped value cannot carry a type id. */
     @Override
     public ValueSerializer<Object> unwrappingSerializer(NameTransformer names) {
         return serializer.unwrappingSerializer(names);

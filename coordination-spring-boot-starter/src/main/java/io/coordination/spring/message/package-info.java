@@ -1,4 +1,4 @@
-/** Payloads of messages between instances. */
+/** Codecs for the payloads of messages between instances. */
 @NullMarked
 package io.coordination.spring.message;
 

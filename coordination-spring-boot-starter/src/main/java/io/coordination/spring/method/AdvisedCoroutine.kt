@@ -15,10 +15,10 @@ import reactor.core.publisher.Mono
 import reactor.util.context.Context
 
 /**
- * Calls a suspending function through Spring, and returns only when it has ended, also after a cancellation.
- *
- * Spring runs the function in a coroutine without a parent, and shows advice a Mono. A cancelled Mono does not report
- * when its work has ended. So this element finds that coroutine when it first runs, and cancels it directly.
+ * Calls a suspending function through Spring and returns only once it has finished, even after a cancellation. Spring
+ * runs the function in a coroutine without a parent and exposes it to advice as a Mono. A canceled Mono does not report
+ * when its work has finished, so this context element captures the coroutine when it first runs and cancels it
+ * directly.
  */
 internal class AdvisedCoroutine private constructor() :
     AbstractCoroutineContextElement(Key), ThreadContextElement<Unit> {
@@ -30,7 +30,7 @@ internal class AdvisedCoroutine private constructor() :
     @Volatile private var cancellation: CancellationException? = null
 
     override fun updateThreadContext(context: CoroutineContext) {
-        // Advice that retries starts further coroutines, one after the other
+        // Retry advice starts additional coroutines sequentially
         if (running?.isCompleted != false && !end.isCompleted) {
             running = context[Job]
             passOnCancellation()
@@ -39,8 +39,11 @@ internal class AdvisedCoroutine private constructor() :
 
     override fun restoreThreadContext(context: CoroutineContext, oldState: Unit) = Unit
 
-    /** If the function has already succeeded, inner advice may be committing. Then only the Mono tells the end. */
-    private fun passOnCancellation() {
+    /**
+     * If the function has already succeeded, inner advice may be committing. In that case, only the Mono signals
+     * completion.
+     */
+    private fun propagateCancellation() {
         val cause = cancellation ?: return
         val job = running?.takeUnless { it.isCompleted } ?: return
         job.invokeOnCompletion { failure -> if (failure != null) end.completeExceptionally(failure) }
@@ -48,7 +51,7 @@ internal class AdvisedCoroutine private constructor() :
     }
 
     private suspend fun await(result: Mono<*>, context: Context): Any? {
-        // Reactor would log an error that arrives after the disposal, as after the rollback of a transaction
+        // Reactor would log an error that arrives after disposal, for example after a transaction rollback
         val values = result.doOnError { end.completeExceptionally(it) }.onErrorComplete()
         val subscription = values.subscribe({ end.complete(it) }, null, { end.complete(null) }, context)
         try {
@@ -66,7 +69,7 @@ internal class AdvisedCoroutine private constructor() :
 
     companion object Key : CoroutineContext.Key<AdvisedCoroutine> {
 
-        /** @param start passes the continuation to Spring as the last argument, and returns what Spring returns */
+        /** @param start passes the continuation to Spring as the last argument and returns Spring's result */
         suspend fun call(context: Context, start: (Continuation<Any?>) -> Any?): Any? {
             val caller = currentCoroutineContext().apply { ensureActive() }
             val advised = AdvisedCoroutine()

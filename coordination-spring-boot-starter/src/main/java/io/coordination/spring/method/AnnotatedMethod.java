@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The annotations of a method, as read. A part is null if the annotation is missing or wrong.
+ * The parsed annotations of a method. A component is null if its annotation is missing or invalid.
  *
- * @param operation has the lock too, if there is one
- * @param declared the operation as other operations refer to it; there also if the annotation is wrong
+ * @param operation the operation, including the lock if there is one
+ * @param declared the operation as other operations refer to it; present even if the annotation is invalid
  */
 record AnnotatedMethod(
         @Nullable LockedMethod lock,
@@ -20,7 +20,7 @@ record AnnotatedMethod(
         return lock == null ? List.of() : lock.declared();
     }
 
-    /** How calls run: it depends on the annotations, and on what the method returns. */
+    /** Chooses how to run calls, based on the annotations and the method's return type. */
     MethodCall call(RunningTransaction transaction) {
         MethodCall call = MethodCall.PROCEED;
         if (operation != null) {

@@ -12,14 +12,14 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.StaticMethodMatcherPointcut;
 
 /**
- * The advice around methods that have {@code @WithLock}, {@code @AtomicOperation} or {@code @LeaderOnly}, directly or by another annotation. It is one for all of them: on
- * the same method they work together.
+ * The advisor for methods that are annotated or meta-annotated with {@code @WithLock}, {@code @AtomicOperation} or
+ * {@code @LeaderOnly}. A single advisor handles all three, because they interact when used on the same method.
  */
 final class AnnotatedMethodAdvisor extends AbstractPointcutAdvisor {
 
     private static final long serialVersionUID = 1L;
 
-    /** Shared, because Spring reuses the class of a proxy only if the pointcuts are equal. */
+    /** Shared, because Spring reuses a proxy class only if the pointcuts are equal. */
     private static final Pointcut POINTCUT = new InterceptedMethods();
 
     private final transient MethodInterceptor advice;
@@ -41,7 +41,7 @@ final class AnnotatedMethodAdvisor extends AbstractPointcutAdvisor {
         return advice;
     }
 
-    /** Spring's own pointcut for annotations does not find repeated ones. */
+    /** Spring's own annotation pointcut does not find repeated annotations. */
     private static final class InterceptedMethods extends StaticMethodMatcherPointcut {
         InterceptedMethods() {
             setClassFilter(AnnotatedMethods::isCandidate);

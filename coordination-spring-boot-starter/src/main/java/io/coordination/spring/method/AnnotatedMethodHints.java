@@ -23,8 +23,9 @@ import org.springframework.expression.spel.ast.BeanReference;
 import org.springframework.util.ClassUtils;
 
 /**
- * Hints for native images about the annotated methods of a bean: the methods and their rollbacks are called by reflection, expressions read properties, and payloads
- * of listeners and the values of durable operations are deserialized.
+ * Registers native image hints for a bean's annotated methods. The methods and their rollbacks are invoked
+ * reflectively, expressions read properties, and listener payloads and the values of durable operations are
+ * deserialized.
  */
 final class AnnotatedMethodHints implements BeanRegistrationAotProcessor {
 
@@ -46,7 +47,7 @@ final class AnnotatedMethodHints implements BeanRegistrationAotProcessor {
         };
     }
 
-    /** Callers of a proxy of interfaces call the methods that these declare. */
+    /** Also registers the interface methods, because callers of an interface-based proxy invoke those. */
     private static void registerCall(Method method, Class<?> type, ReflectionHints hints) {
         hints.registerMethod(method, ExecutableMode.INVOKE);
         for (Class<?> each : ClassUtils.getAllInterfacesForClass(type)) {

@@ -36,7 +36,10 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.ReflectionUtils;
 
-/** Reads annotated methods: all of them at start-up, to find everything that is wrong, and each again at its first call. */
+/**
+ * Parses annotated methods. All of them are parsed at startup to report every problem, and each is parsed again on its
+ * first call.
+ */
 final class AnnotatedMethods implements JobFinder {
 
     private static final List<Class<? extends Annotation>> INTERCEPTED =
@@ -75,7 +78,10 @@ final class AnnotatedMethods implements JobFinder {
         this.coordinator = coordinator;
     }
 
-    /** @throws InvalidAnnotationException if the annotation is wrong. For beans that are known at start-up, that has stopped the application already. */
+    /**
+     * @throws InvalidAnnotationException if the annotation is invalid. For beans known at startup, this would already
+     *     have prevented the application from starting.
+     */
     MethodCall callOf(MethodInvocation invocation) {
         Object target = invocation.getThis();
         Class<?> type = target == null ? invocation.getMethod().getDeclaringClass() : target.getClass();
@@ -94,7 +100,7 @@ final class AnnotatedMethods implements JobFinder {
         Class<?> targetClass =
                 ProxyMethod.isForInterfaces(type) ? invocation.getMethod().getDeclaringClass() : type;
         Method specific = AopUtils.getMostSpecificMethod(invocation.getMethod(), targetClass);
-        // The class behind a repository does not implement its interface, which has the annotation
+        // The target class of a repository does not implement the interface that carries the annotation
         Method method = isIntercepted(specific) ? specific : invocation.getMethod();
         List<String> problems = new ArrayList<>();
         AnnotatedMethod read = read(method, targetClass, problems);
@@ -116,13 +122,13 @@ final class AnnotatedMethods implements JobFinder {
         return job == null ? null : job.describe(method);
     }
 
-    /** The methods of all beans are read before Spring schedules any. */
+    /** The methods of all beans are parsed before Spring schedules any of them. */
     @Override
     public boolean expectsJobs() {
         return hasReadJob;
     }
 
-    /** Adds to {@code problems} what is wrong. */
+    /** Parses the method's annotations and adds any errors to {@code problems}. */
     AnnotatedMethod read(Method method, Class<?> targetClass, List<String> problems) {
         int before = problems.size();
         List<WithLock> withLocks = Objects.requireNonNullElse(
@@ -162,7 +168,10 @@ final class AnnotatedMethods implements JobFinder {
                 : new AnnotatedMethod(null, null, null, null, declared);
     }
 
-    /** The annotation, merged with the annotations that carry it; null if there is none, or it contradicts itself. */
+    /**
+     * Returns the annotation merged with its composed annotations, or null if it is absent or has conflicting
+     * attributes.
+     */
     static <A extends Annotation> @Nullable A annotation(Method method, Class<A> type, List<String> problems) {
         return unlessContradictory(() -> AnnotatedElementUtils.findMergedAnnotation(method, type), problems);
     }
@@ -176,7 +185,7 @@ final class AnnotatedMethods implements JobFinder {
         }
     }
 
-    /** The annotation may be in an interface only. */
+    /** Finds the annotated methods of a type, including those annotated only on an interface. */
     static Set<Method> in(Class<?> type) {
         if (ProxyMethod.isForInterfaces(type)) {
             return Arrays.stream(type.getInterfaces())
@@ -189,7 +198,7 @@ final class AnnotatedMethods implements JobFinder {
                 : Set.of();
     }
 
-    /** False for classes that cannot have our annotations, such as those of the JDK. */
+    /** Returns false for classes that cannot carry our annotations, such as JDK classes. */
     static boolean isCandidate(Class<?> type) {
         return AnnotationUtils.isCandidateClass(type, ANNOTATIONS);
     }

@@ -26,15 +26,16 @@ import org.springframework.util.function.SingletonSupplier;
 import reactor.core.publisher.Mono;
 
 /**
- * The beans behind {@code @WithLock}, {@code @AtomicOperation}, {@code @LeaderOnly} and {@code @CausalListener}. Without AspectJ on the class path Spring silently
- * ignores advisors that do not have the infrastructure role.
+ * The infrastructure beans for {@code @WithLock}, {@code @AtomicOperation}, {@code @LeaderOnly} and
+ * {@code @CausalListener}. Without AspectJ on the classpath, Spring silently ignores advisors that do not have the
+ * infrastructure role.
  */
 @Configuration(proxyBeanMethods = false)
 @Import(AnnotatedMethodsConfiguration.AutoProxyRegistrar.class)
 @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 public final class AnnotatedMethodsConfiguration {
 
-    /** Makes Spring create proxies also where {@code spring.aop.auto} is false. */
+    /** Makes Spring create proxies even if {@code spring.aop.auto} is false. */
     static final class AutoProxyRegistrar implements ImportBeanDefinitionRegistrar {
 
         @Override
@@ -43,7 +44,7 @@ public final class AnnotatedMethodsConfiguration {
         }
     }
 
-    // Spring makes advisors before all other beans. So they get providers, and ask for other beans later.
+    // Spring creates advisors before all other beans, so they take providers and look up other beans lazily.
 
     @Bean
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)

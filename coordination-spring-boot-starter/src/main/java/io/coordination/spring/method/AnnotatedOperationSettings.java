@@ -11,7 +11,7 @@ import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the settings of {@code @AtomicOperation} as changes to the defaults of the executor. */
+/** Parses the attributes of {@code @AtomicOperation} as overrides of the executor's defaults. */
 final class AnnotatedOperationSettings {
 
     private static final String NO_LIMIT = "none";

@@ -13,19 +13,22 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.core.DefaultParameterNameDiscoverer;
 
-/** Reads the attributes of an annotation on one method. A wrong one is added to the problems, and counts as not given. */
+/**
+ * Reads the attributes of an annotation on one method. An invalid attribute is added to the problems and treated as
+ * unset.
+ */
 record AnnotationAttributes(ConfigurableBeanFactory beans, Method method, Class<?> targetClass, List<String> problems) {
 
     private static final int NOT_GIVEN = -1;
 
-    /** A text that is the same for all calls, with its placeholders filled in; empty if it is not given. */
+    /** Returns a constant string attribute with its placeholders resolved, or an empty string if it is not set. */
     String text(String attribute, String text) {
         int before = problems.size();
         String resolved = text.isEmpty() ? "" : resolve(attribute, text);
         return problems.size() > before ? "" : resolved;
     }
 
-    /** As {@link #text}, but returns a wrong text too. */
+    /** Like {@link #text}, but returns the value even if it is invalid. */
     String resolve(String attribute, String text) {
         if (text.contains("#{")) {
             refuseExpression(attribute, text);
@@ -33,7 +36,7 @@ record AnnotationAttributes(ConfigurableBeanFactory beans, Method method, Class<
         return fillIn(attribute, text);
     }
 
-    /** Fills in the placeholders {@code ${...}}. */
+    /** Resolves {@code ${...}} placeholders. */
     String fillIn(String attribute, String text) {
         String resolved;
         try {
@@ -41,15 +44,18 @@ record AnnotationAttributes(ConfigurableBeanFactory beans, Method method, Class<
         } catch (IllegalArgumentException unknown) {
             resolved = text;
         }
-        // Also where the application allows unknown placeholders: a lock named by one is a mistake
+        // Checked even if the application allows unresolvable placeholders, because such a lock name is always a
+        // mistake
         if (resolved != null && resolved.contains("${")) {
-            problems.add(attribute + " = \"" + text
-                    + "\" refers to a property that is not there. Define it, or give a default: ${property:default}.");
+            problems.add(attribute + " = \"" + text + "\" refers to an undefined property. Define it, or specify a default: ${property:default}.");
         }
         return resolved == null ? "" : resolved;
     }
 
-    /** Refuses a name such as {@code 'order-' + #id}: names are no expressions, and the lock would have this text as its name. */
+    /**
+     * Rejects a name such as {@code 'order-' + #id}. Names are not expressions, so this literal text would become the
+     * lock name.
+     */
     void checkName(String name) {
         @Nullable String @Nullable [] parameters = parameterNames();
         boolean refers = !name.contains("#{")
@@ -64,9 +70,7 @@ record AnnotationAttributes(ConfigurableBeanFactory beans, Method method, Class<
     }
 
     private void refuseExpression(String attribute, String text) {
-        problems.add(attribute + " = \"" + text
-                + "\" has an expression, but is the same text for all calls. What differs from call to call is"
-                + " a key, such as @WithLock(name = \"order\", key = \"#id\"); a property is written as ${...}.");
+        problems.add(attribute + " = \"" + text + "\" contains an expression, but must be the same for all calls." + " Use a key for values that differ between calls, such as @WithLock(name = \"order\", key =" + " \"#id\"), and ${...} for properties.");
     }
 
     @Nullable
@@ -86,17 +90,17 @@ record AnnotationAttributes(ConfigurableBeanFactory beans, Method method, Class<
         return value == NOT_GIVEN ? null : valid(attribute, value, check);
     }
 
-    /** @param values the array that has the value, or none */
+    /** @param values an array that contains the value, or an empty array */
     @SuppressWarnings("unchecked")
     <T> @Nullable T single(String attribute, Object values) {
         int count = Array.getLength(values);
         if (count > 1) {
-            problems.add(attribute + " has " + count + " values. Give one.");
+            problems.add(attribute + " has " + count + " values. Specify only one.");
         }
         return count == 0 ? null : (T) Array.get(values, 0);
     }
 
-    /** The value, unless {@code check} refuses it. */
+    /** Returns the value, or null if {@code check} rejects it. */
     <T> @Nullable T valid(String attribute, T value, Consumer<T> check) {
         return create(attribute + ": ", () -> {
             check.accept(value);
@@ -104,7 +108,10 @@ record AnnotationAttributes(ConfigurableBeanFactory beans, Method method, Class<
         });
     }
 
-    /** Null if {@code factory} refuses its arguments. Its message is then a problem, after the prefix. */
+    /**
+     * Returns null if {@code factory} rejects its arguments. The exception message is then added to the problems, with
+     * the given prefix.
+     */
     <T> @Nullable T create(String prefix, Supplier<T> factory) {
         try {
             return factory.get();

@@ -19,8 +19,8 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 
 /**
- * Reads the annotated methods of all beans at start-up, lazy ones included, without creating any. Either it fails with all problems at once, or it announces the
- * names of the locks and registers the listeners.
+ * Validates the annotated methods of all beans at startup, including lazy beans, without instantiating them. It either
+ * fails with a list of all problems, or announces the lock names and registers the listeners.
  */
 final class AnnotationValidator implements SmartInitializingSingleton {
 
@@ -77,7 +77,7 @@ final class AnnotationValidator implements SmartInitializingSingleton {
                         name));
     }
 
-    /** Operations look up their executor at the first call. That is too late to report that there are several. */
+    /** Operations look up their executor on the first call, which is too late to report an ambiguous executor. */
     private void checkExecutors() {
         if (operations.firstPlace() == null) {
             return;
@@ -85,14 +85,12 @@ final class AnnotationValidator implements SmartInitializingSingleton {
         String[] executors = beans.getBeanNamesForType(AtomicOperationExecutor.class, true, false);
         if (executors.length > 1
                 && beans.getBeanProvider(AtomicOperationExecutor.class).getIfUnique() == null) {
-            problems.add(operations.firstPlace()
-                    + ": it is not clear which executor runs it, and all other annotated operations: there are the beans "
-                    + String.join(", ", executors) + ". Mark one of them as @Primary.");
+            problems.add(operations.firstPlace() + ": cannot determine the executor for this and all other annotated operations, because" + " there are several beans: " + String.join(", ", executors) + ". Mark one of them as @Primary.");
         }
     }
 
     private @Nullable Class<?> annotatedClass(String beanName) {
-        // The bean behind the proxy of a scope gets the lock, not the proxy
+        // For scoped beans, the lock is applied to the target bean, not to the scoped proxy
         if (beans.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(beanName))
                 || beanName.startsWith("org.springframework.")) {
             return null;
@@ -102,7 +100,7 @@ final class AnnotationValidator implements SmartInitializingSingleton {
             type = AutoProxyUtils.determineTargetClass(beans, beanName);
         } catch (RuntimeException | LinkageError unknown) {
             log.debug(
-                    "The class of the bean {} cannot be told; its methods are checked when they are called",
+                    "Cannot determine the class of bean {}; its methods will be checked when they are" + " called",
                     beanName,
                     unknown);
             return null;
@@ -150,15 +148,14 @@ final class AnnotationValidator implements SmartInitializingSingleton {
         }
     }
 
-    /** A method that is called for each tenant would serve the first one only. */
+    /** Without a key, a method that is called once per tenant would run only for the first tenant. */
     private static void warnOfMissingKey(DeclaredLock lock, Method method, String place) {
         if (lock.key() == null
                 && Signatures.parameterCount(method) > 0
                 && lock.whenBusy() == WhenBusy.SKIP
                 && !lock.options().minimumHold().isZero()) {
             log.warn(
-                    "{}: calls with any arguments share the lock \"{}\", so each call during its minimum hold is skipped. To serve each"
-                            + " argument, give the annotation a key, such as key = \"#p0\".",
+                    "{}: calls with any arguments share the lock \"{}\", so each call during its" + " minimum hold is skipped. To lock each argument separately, add a key to the" + " annotation, such as key = \"#p0\".",
                     place,
                     lock.name());
         }

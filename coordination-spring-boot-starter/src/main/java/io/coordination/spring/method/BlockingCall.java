@@ -11,7 +11,10 @@ import java.util.concurrent.CompletionStage;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a method under its locks, until it returns or its stage completes. The calling thread waits for them. */
+/**
+ * Runs a method while holding its locks, until it returns or its stage completes. The calling thread blocks while
+ * waiting for the locks.
+ */
 record BlockingCall(LockedMethod method, RunningTransaction transaction) implements MethodCall {
 
     @Override
@@ -49,7 +52,7 @@ record BlockingCall(LockedMethod method, RunningTransaction transaction) impleme
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // it goes to the caller of the method
+    @SuppressWarnings("FutureReturnValueIgnored") // the future is returned to the caller
     private @Nullable Object untilCompleted(MethodInvocation invocation, Lease lease) throws Throwable {
         CompletionStage<?> stage;
         try {
@@ -66,7 +69,7 @@ record BlockingCall(LockedMethod method, RunningTransaction transaction) impleme
         return LockedFuture.of(stage, lease, method.endsWhenLost());
     }
 
-    @SuppressWarnings("try") // the frame is only closed
+    @SuppressWarnings("try") // the frame variable exists only to be closed
     private static @Nullable CompletionStage<?> stageOf(MethodInvocation invocation, Lease lease) throws Throwable {
         CompletionStage<?> stage = null;
         try (LeaseFrame frame = lease.enter()) {
@@ -75,7 +78,7 @@ record BlockingCall(LockedMethod method, RunningTransaction transaction) impleme
             if (stage == null) {
                 throw lost;
             }
-            // The work goes on, and the returned stage reports the loss at its end
+            // The work continues, and the returned stage reports the loss when it completes
         }
         return stage;
     }

@@ -15,8 +15,8 @@ import reactor.core.publisher.Mono
 import reactor.util.context.Context
 
 /**
- * Runs a listener or a rollback on the thread that is meant for it, which may have a transaction. An interrupt cancels
- * the coroutine.
+ * Runs a listener or a rollback on its designated thread, which may have a transaction. An interrupt cancels the
+ * coroutine.
  */
 internal object BlockingCoroutine {
 
@@ -24,7 +24,8 @@ internal object BlockingCoroutine {
     fun run(bean: Any?, method: Method, arguments: Array<Any?>) = run(bean, method, arguments, Context.empty())
 
     /**
-     * Blocks the subscriber. The thread has the operation of a rollback, and the context has only the surrounding one.
+     * Blocks the subscriber. The rollback's operation is bound to the thread, whereas the Reactor context holds only
+     * the enclosing operation.
      */
     @JvmStatic
     fun onSubscription(bean: Any?, method: Method, arguments: Array<Any?>, lease: Lease?): Any =
@@ -46,7 +47,7 @@ internal object BlockingCoroutine {
                 context.withElements { elements -> withContext(elements) { call(bean, method, arguments, context) } }
             }
         } finally {
-            // After an interrupt, runBlocking does not wait for the cancelled coroutine
+            // After an interrupt, runBlocking does not wait for the canceled coroutine
             end?.join()
         }
     }

@@ -10,8 +10,9 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a method as an operation, until it returns or its stage completes. The calling thread waits for the turn, and calls the method. A cancelled operation does not
- * cancel the stage, which would complete while the work goes on: the method learns it from its {@link OperationContext}.
+ * Runs a method as an operation, until it returns or its stage completes. The calling thread waits for its turn and
+ * then invokes the method. Canceling the operation does not cancel the stage, because the stage would then complete
+ * while the work is still running. The method detects cancellation through its {@link OperationContext}.
  */
 record BlockingOperation(OperationMethod method, RunningTransaction transaction) implements MethodCall {
 
@@ -69,17 +70,17 @@ record BlockingOperation(OperationMethod method, RunningTransaction transaction)
         return (CompletionStage<@Nullable Object>) stage;
     }
 
-    /** @param failure as the body threw it; null if the operation succeeded */
+    /** @param failure the exception exactly as the body threw it, or null if the operation succeeded */
     private record Result(@Nullable Object value, @Nullable Throwable failure) {
 
-        /** Waits for the end if necessary: a call that joins another one returns earlier. */
-        @SuppressWarnings("EmptyCatch") // the result has the failure too, and there it is not wrapped
+        /** Waits for completion if necessary, because a call that joins another call returns early. */
+        @SuppressWarnings("EmptyCatch") // the result holds the same failure, unwrapped
         static Result of(OperationHandle<?> handle) throws InterruptedException {
             if (!handle.result().isDone()) {
                 try {
                     handle.await();
                 } catch (RuntimeException | Error failure) {
-                    // see above
+                    // Reported through the result below
                 }
             }
             return handle.result().handle(Result::new).join();

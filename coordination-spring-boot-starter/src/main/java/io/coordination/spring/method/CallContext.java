@@ -23,13 +23,17 @@ import org.springframework.expression.TypedValue;
 import org.springframework.expression.spel.support.StandardEvaluationContext;
 
 /**
- * The context in which an expression is evaluated for one call. Only the arguments and the root object are its own: a context of Spring, which copies them into a
- * map for each call, would cost more than the lock.
+ * The context in which an expression is evaluated for one call. Only the arguments and the root object are specific to
+ * the call. Spring's own context copies the arguments into a map on every call, which would cost more than acquiring
+ * the lock.
  */
 record CallContext(EvaluationContext shared, Map<String, Integer> positions, MethodInvocation call, TypedValue root)
         implements EvaluationContext {
 
-    /** Arguments are called {@code #p0} and {@code #a0}, and by their names if these are known. Safe for any thread. */
+    /**
+     * Arguments are available as {@code #p0} and {@code #a0}, and by name if the names are known. The returned function
+     * is thread-safe.
+     */
     static Function<MethodInvocation, EvaluationContext> forCallsOf(
             Method method, @Nullable String @Nullable [] names, BeanFactory beans, TypeConverter texts) {
         Map<String, Integer> positions = new HashMap<>();
@@ -61,7 +65,7 @@ record CallContext(EvaluationContext shared, Map<String, Integer> positions, Met
     @Override
     public void setVariable(String name, @Nullable Object value) {
         throw new UnsupportedOperationException(
-                "An expression does not change #" + name + ": it says what a call is about.");
+                "An expression must not assign to #" + name + "; it may only read the arguments of a call.");
     }
 
     @Override
