@@ -33,7 +33,7 @@ internal class AdvisedCoroutine private constructor() :
         // Retry advice starts additional coroutines sequentially
         if (running?.isCompleted != false && !end.isCompleted) {
             running = context[Job]
-            passOnCancellation()
+            propagateCancellation()
         }
     }
 
@@ -58,7 +58,7 @@ internal class AdvisedCoroutine private constructor() :
             end.join()
         } catch (cancelled: CancellationException) {
             cancellation = cancelled
-            passOnCancellation()
+            propagateCancellation()
             withContext(NonCancellable) { end.await() }
             throw cancelled
         } finally {
