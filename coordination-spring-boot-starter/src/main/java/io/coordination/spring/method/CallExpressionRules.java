@@ -26,12 +26,15 @@ import org.springframework.expression.spel.ast.TypeReference;
 import org.springframework.expression.spel.ast.VariableReference;
 import org.springframework.expression.spel.standard.SpelExpression;
 
-/** Checks what an expression over a call refers to: arguments of the method, their properties, beans, and the root object. */
+/**
+ * Validates the references in an expression that is evaluated for a method call: the method's arguments, their
+ * properties, beans, and the root object.
+ */
 final class CallExpressionRules {
 
     private static final Set<String> ROOT = Set.of("method", "methodName", "target", "args");
 
-    /** The properties and methods that the checked expression reads, as far as declared types tell. */
+    /** The properties and methods that the expression reads, as far as the declared types reveal them. */
     final List<PropertyPath.Read> reads = new ArrayList<>();
 
     private final ExpressionText written;
@@ -60,25 +63,26 @@ final class CallExpressionRules {
         SpelNode root = expression.getAST();
         visit(root, true);
         if (found.isEmpty() && !refersToSomething && !(root instanceof Literal)) {
-            found.add("computes the same for every call: it is SpEL, not text");
+            found.add("evaluates to the same value for every call: it is SpEL, not text");
         }
         missingSteps.forEach(what -> problems.add(written + " " + what + "."));
         for (String what : found) {
-            problems.add(written + " " + what
-                    + ". Refer to an argument as #name, and put a constant into single quotes: \"'"
-                    + written.text().replace("'", "")
-                    + "'\".");
+            problems.add(written + " " + what + ". Refer to an argument as #name, and put a constant in single quotes: \"'" + written.text().replace("'", "") + "'\".");
         }
     }
 
-    /** @param onRoot whether a bare name is a property of the root object */
+    /**
+     * Checks a node and its children.
+     *
+     * @param onRoot whether a bare name refers to a property of the root object
+     */
     private void visit(SpelNode node, boolean onRoot) {
         if (node instanceof CompoundExpression) {
             visitPath(node, onRoot);
             return;
         }
         if (node instanceof Assign || node instanceof OpInc || node instanceof OpDec) {
-            found.add("changes something: it is only read. To compare, write ==");
+            found.add("modifies a value, but must be read-only. To compare, write ==");
         } else if (node instanceof VariableReference) {
             variable(node.toStringAST());
         } else if (node instanceof FunctionReference) {
@@ -112,7 +116,7 @@ final class CallExpressionRules {
             }
             if (step instanceof MethodReference || step instanceof Indexer) {
                 for (int child = 0; child < step.getChildCount(); child++) {
-                    // SpEL takes a bare name as an index for a key of a map
+                    // SpEL treats a bare name in an index as a map key
                     if (!(step instanceof Indexer && step.getChild(child) instanceof PropertyOrFieldReference)) {
                         visit(step.getChild(child), onRoot);
                     }
@@ -140,11 +144,9 @@ final class CallExpressionRules {
             return;
         }
         if (namesAreMissing) {
-            found.add("uses " + variable
-                    + ", but the class was compiled without the names of parameters: compile with -parameters, or use "
-                    + numbered.keySet());
+            found.add("uses " + variable + ", but the class was compiled without parameter names: compile with -parameters, or use " + numbered.keySet());
         } else {
-            found.add("uses the unknown variable " + variable + "; known are " + known());
+            found.add("uses the unknown variable " + variable + "; known variables: " + known());
         }
     }
 

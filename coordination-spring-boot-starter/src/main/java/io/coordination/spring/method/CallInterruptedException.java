@@ -5,8 +5,8 @@ import java.lang.reflect.Method;
 import java.util.Arrays;
 
 /**
- * Thrown when a thread is interrupted while it waits for the lock or the turn of a method that does not declare {@link
- * InterruptedException}. The method did not run, nothing is held, and the interrupt flag of the thread is set.
+ * Thrown when a thread is interrupted while waiting for the lock or the turn of a method that does not declare
+ * {@link InterruptedException}. The method has not run, no lock is held, and the thread's interrupt flag is set.
  */
 public final class CallInterruptedException extends CoordinationException {
 
@@ -14,17 +14,15 @@ public final class CallInterruptedException extends CoordinationException {
 
     private CallInterruptedException(String what, Method method, InterruptedException cause) {
         super(
-                "The thread was interrupted while it waited for " + what + ", so "
-                        + method.getDeclaringClass().getSimpleName() + "." + method.getName()
-                        + " was not run. Declare InterruptedException on the method to get that instead.",
+                "The thread was interrupted while it waited for " + what + ", so " + method.getDeclaringClass().getSimpleName() + "." + method.getName() + " was not run. Declare InterruptedException on the method to receive that exception" + " instead.",
                 cause);
     }
 
     /**
-     * The exception for the caller, on its thread.
+     * Returns the exception to throw to the caller. Must be called on the caller's thread.
      *
-     * @param what it waited for
-     * @throws InterruptedException where the method declares that
+     * @param what a description of what the caller was waiting for
+     * @throws InterruptedException if the method declares it
      */
     static CallInterruptedException of(String what, Method method, InterruptedException interrupted)
             throws InterruptedException {

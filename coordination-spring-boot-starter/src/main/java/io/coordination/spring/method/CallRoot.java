@@ -3,7 +3,10 @@ package io.coordination.spring.method;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
-/** The root object of expressions over a call: an expression names its getters without a {@code #}. */
+/**
+ * The root object of expressions that are evaluated for a method call. Expressions refer to its properties without a
+ * {@code #}.
+ */
 final class CallRoot {
 
     private final Method method;

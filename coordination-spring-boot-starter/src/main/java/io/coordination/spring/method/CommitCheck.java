@@ -10,16 +10,19 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 
 /**
- * Lets no transaction commit under a lost lease, or in a durable operation that was taken over: every transaction manager calls it just before it commits, and rolls back when it throws. So the check comes before the
- * commit although the advice lies around the transaction. Lock managers are noted when they are made: looking one up at a commit could ask for a bean that is being
- * created by the very thread that commits.
+ * Prevents a transaction from committing under a lost lease, or in a durable operation that has been taken over. Every
+ * transaction manager runs this check just before it commits, and rolls back if the check throws an exception. The
+ * check thus precedes the commit even though the advice wraps the transaction. Lock managers are collected as they are
+ * created, because a lookup at commit time could request a bean that the committing thread is still creating.
  */
 final class CommitCheck implements BeanPostProcessor {
 
     private final List<DistributedLockManager> managers = new CopyOnWriteArrayList<>();
     private final List<DurableOperations> journals = new CopyOnWriteArrayList<>();
 
-    /** Not a bean: Spring Boot would add it a second time, and an application may have one of its own. */
+    /**
+     * Not a bean, because Spring Boot would register it a second time, and the application may define its own listener.
+     */
     private final TransactionExecutionListener listener = new TransactionExecutionListener() {
         @Override
         public void beforeCommit(TransactionExecution transaction) {

@@ -6,11 +6,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The settings of locks in the configuration.
+ * The lock settings from the configuration.
  *
- * @param all for every lock, unless there is a more specific setting
- * @param names for the locks of a name; they go before everything else
- * @param variables those of {@code names} that only environment variables give
+ * @param all the settings for every lock, unless a more specific setting exists
+ * @param names the settings by lock name, which take precedence over all others
+ * @param variables the entries of {@code names} that are defined only by environment variables
  */
 public record ConfiguredLocks(LockSettings all, Map<String, LockSettings> names, VariableNames variables) {
 
@@ -23,13 +23,16 @@ public record ConfiguredLocks(LockSettings all, Map<String, LockSettings> names,
         this(all, names, VariableNames.NONE);
     }
 
-    /** Uses one component only: Spring looks for beans by their hash while it starts, and that of a large record takes long to link. */
+    /**
+     * Uses only one component: Spring hashes beans during startup, and the generated {@code hashCode} of a large record
+     * is slow to link.
+     */
     @Override
     public int hashCode() {
         return names.keySet().hashCode();
     }
 
-    /** {@return the options of locks that have settings of their own, for calls without options} */
+    /** {@return the options of the locks that have their own settings, for calls that pass no options} */
     public Map<String, LockOptions> namedOptions() {
         Map<String, LockOptions> options = new HashMap<>();
         names.keySet()
@@ -38,7 +41,10 @@ public record ConfiguredLocks(LockSettings all, Map<String, LockSettings> names,
         return options;
     }
 
-    /** Settings for this name go before the annotation, and both before the settings for all locks. */
+    /**
+     * The settings for this name take precedence over the annotation, and both take precedence over the settings for
+     * all locks.
+     */
     LockSettings settings(String name, LockSettings annotated) {
         return names.getOrDefault(variables.entryFor(name), LockSettings.NONE).over(annotated.over(all));
     }

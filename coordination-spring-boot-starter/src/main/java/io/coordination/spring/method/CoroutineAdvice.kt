@@ -16,9 +16,10 @@ import org.aopalliance.intercept.MethodInvocation
 import reactor.util.context.Context
 
 /**
- * Applies the annotations of a method to one call or collection, in the order of [AnnotatedMethod.call].
+ * Applies the annotations of a method to one call or one collection of a Flow, in the same order as
+ * [AnnotatedMethod.call].
  *
- * @param work calls the method, in a context that has its leases
+ * @param work calls the method in a context that contains its leases
  */
 internal class CoroutineAdvice(
     private val method: AnnotatedMethod,

@@ -21,8 +21,8 @@ import reactor.core.publisher.Mono
 import reactor.util.context.Context
 
 /**
- * Runs a suspending function, or one that returns a Flow. Spring's advice exchanges a Mono or Flux for a suspending
- * function.
+ * Runs a suspending function, or a function that returns a Flow. For a suspending function, Spring's advice chain
+ * passes a Mono or Flux.
  */
 internal object CoroutineCall {
 
@@ -36,8 +36,8 @@ internal object CoroutineCall {
         }
 
     /**
-     * The work is a child of the caller. So a cancelled scope waits until the lock is released, although Spring resumes
-     * the caller at once.
+     * Runs the work as a child of the caller, so that a cancelled scope waits until the lock is released, even though
+     * Spring resumes the caller immediately.
      */
     private fun suspending(annotated: AnnotatedMethod, call: MethodInvocation): Mono<Any> = Mono.create { sink ->
         val caller = call.continuation().context
@@ -61,11 +61,11 @@ internal object CoroutineCall {
                 val flux = call.proceedIn(Continuation(call.continuation().context + inside.toElements()) {})
                 (flux as Publisher<*>).asFlow()
             }
-        @Suppress("UNCHECKED_CAST") // a Flux has no null
+        @Suppress("UNCHECKED_CAST") // a Flux never emits null
         return (values as Flow<Any>).asFlux()
     }
 
-    /** Each collection is a call of its own. */
+    /** Each collection of the Flow is a separate call. */
     private fun advised(
         annotated: AnnotatedMethod,
         call: MethodInvocation,
@@ -78,8 +78,8 @@ internal object CoroutineCall {
     }
 
     /**
-     * Runs the source in a coroutine of its own, which waits until each value is consumed. With `flowOn`, the source
-     * would lose its thread's leases whenever the collector suspends.
+     * Runs the source in a separate coroutine, which waits until each value has been consumed. With `flowOn`, the
+     * source would lose its thread's leases whenever the collector suspends.
      */
     private suspend fun FlowCollector<Any?>.emitAllFrom(elements: CoroutineContext, source: () -> Flow<Any?>) =
         coroutineScope {

@@ -16,7 +16,7 @@ import kotlinx.coroutines.reactor.awaitSingleOrNull
 import kotlinx.coroutines.withContext
 import reactor.util.context.Context
 
-/** The locks of one coroutine. They are released when its work has ended, also after a cancellation. */
+/** The locks of one coroutine. They are released when its work has ended, even after a cancellation. */
 internal class CoroutineLease
 private constructor(
     private val pending: SubscriptionLease,
@@ -36,7 +36,7 @@ private constructor(
                 work(inside)
             }
         } catch (cancelled: CancellationException) {
-            // The transaction of a Flow may still be on its way to the commit
+            // The transaction of a Flow may still be about to commit
             LeaseContext.cancel(inside)
             throw cancelled
         } finally {
@@ -46,20 +46,20 @@ private constructor(
 
     companion object {
 
-        /** Waits without a thread. [hold] must follow. */
+        /** Acquires the locks without blocking a thread. The caller must call [hold] afterwards. */
         suspend fun acquire(locks: DistributedLockManager, wanted: LockSet, context: Context): CoroutineLease {
             currentCoroutineContext().ensureActive()
             val pending = SubscriptionLease()
             try {
                 return CoroutineLease(pending, pending.acquire(wanted, locks, context).awaitSingle(), wanted, context)
             } catch (failure: Throwable) {
-                // A lease may arrive together with the cancellation
+                // A lease may be granted concurrently with the cancellation
                 pending.end()
                 throw failure
             }
         }
 
-        /** The work of `withLock`. */
+        /** Implements `withLock`. */
         suspend fun <T> run(locks: DistributedLockManager, wanted: LockSet, body: suspend (Lease) -> T): T =
             acquire(locks, wanted, reactorContext()).hold { inside ->
                 inside.withElements { elements -> withContext(elements) { body(inside.get(Lease::class.java)) } }
@@ -68,8 +68,8 @@ private constructor(
 }
 
 /**
- * Runs work in a scope of its own, which the loss of the lease may cancel. The caller then gets the loss, and not a
- * cancellation.
+ * Runs the work in a new scope, which may be cancelled if the lease is lost. The caller then receives a
+ * LeaseLostException instead of a cancellation.
  */
 internal suspend fun <T> reportingLoss(lease: Lease, work: suspend () -> T): T {
     val result =

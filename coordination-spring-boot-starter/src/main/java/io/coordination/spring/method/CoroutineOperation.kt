@@ -15,8 +15,8 @@ import org.aopalliance.intercept.MethodInvocation
 import reactor.util.context.Context
 
 /**
- * One operation whose attempts run in the caller's coroutine. An attempt ends when its work has, so the rollback never
- * overlaps it.
+ * An operation whose attempts run in the caller's coroutine. An attempt ends only after its work has ended, so the
+ * rollback never overlaps the work.
  */
 internal class CoroutineOperation(
     private val method: OperationMethod,
@@ -70,7 +70,8 @@ internal class CoroutineOperation(
             failure == null -> attempt.end.complete(outcome.getOrNull())
             failure !is CancellationException -> attempt.end.completeExceptionally(failure)
             attempt.operation.isCancelled -> attempt.abandon()
-            // Such as withTimeout in the function. In a Flow, it is a collector that needs no more values.
+            // For example, withTimeout inside the function. In a Flow, such a cancellation means that the collector
+            // needs no more values.
             currentCoroutineContext().job.isActive && method.result() != ReturnType.FLUX ->
                 attempt.end.completeExceptionally(failure)
             else -> {

@@ -18,9 +18,9 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 
 /**
- * One {@code @WithLock} of a method, with the settings of its name.
+ * One {@code @WithLock} annotation of a method, merged with the settings for its name.
  *
- * @param key null if the name has one lock
+ * @param key the key expression, or null if the name identifies a single lock
  */
 record DeclaredLock(
         String name,
@@ -30,7 +30,7 @@ record DeclaredLock(
         WhenBusy whenBusy,
         OnStoreFailure onStoreFailure) {
 
-    /** The resources of one call. Empty if the key is an empty collection. */
+    /** Returns the resources for a call. The result is empty if the key evaluates to an empty collection. */
     List<Resource> resources(MethodInvocation invocation) {
         if (key == null) {
             return List.of(Resource.named(name));
@@ -44,9 +44,10 @@ record DeclaredLock(
     }
 
     /**
-     * Finds the annotations of the nearest declaration of the method that has any, whether they are repeated or carried by other annotations.
+     * Finds the annotations on the nearest declaration of the method that has any, including repeated annotations and
+     * meta-annotations.
      *
-     * @throws AnnotationConfigurationException if an annotation contradicts itself
+     * @throws AnnotationConfigurationException if an annotation is inconsistent
      */
     static List<WithLock> annotationsOf(Method method) {
         List<MergedAnnotation<WithLock>> all = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).stream(
@@ -64,13 +65,13 @@ record DeclaredLock(
         return preferred == null ? nearest : List.of(preferred);
     }
 
-    /** The result must not be used if {@code attributes} has problems afterwards. */
+    /** Reads the annotation. The result must not be used if {@code attributes} reports problems afterwards. */
     static DeclaredLock read(WithLock annotation, AnnotationAttributes attributes, ConfiguredLocks configured) {
         attributes.checkName(annotation.name());
         boolean hasDefaultName = annotation.name().isEmpty();
         String name =
                 hasDefaultName ? MethodNames.name(attributes.method()) : attributes.resolve("name", annotation.name());
-        // Refuses a name that no lock may have
+        // Validates the lock name
         attributes.create("", () -> Resource.named(name));
         CallExpression key = CallExpression.read("key", "lock \"" + name + "\"", annotation.key(), attributes);
         LockSettings settings = configured.settings(name, settings(annotation, attributes));

@@ -13,16 +13,19 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /**
- * Finds different beans whose locks or operations got the same name by default. That name contains the simple name of a class, which another class may have too, and
- * several beans may inherit one method.
+ * Detects different beans whose locks or operations have the same default name. A default name contains the simple
+ * class name, which need not be unique, and several beans may inherit the same method.
  */
 final class DefaultNames {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
     /**
-     * @param target the object, which may be a bean under several names; null if it is not created yet
-     * @param waits whether it runs later if its lock is busy
+     * A bean that uses a default name.
+     *
+     * @param target the target object, which may be registered under several bean names; null if it has not been
+     *     created yet
+     * @param waits whether the method waits and runs later if its lock is busy
      */
     private record User(String beanName, @Nullable Object target, String place, boolean waits) {
 
@@ -39,7 +42,10 @@ final class DefaultNames {
         this.beans = beans;
     }
 
-    /** Adds a problem if one bean keeps the other from running, and warns if it only makes it wait. */
+    /**
+     * Adds a problem if one bean would prevent the other from running, and logs a warning if it would only make the
+     * other wait.
+     */
     void check(AnnotatedMethod read, Method method, String beanName, String place, List<String> problems) {
         LockedMethod lock = read.lock();
         Object target = ProxyMethod.innermost(beans.getSingleton(beanName));
@@ -50,7 +56,7 @@ final class DefaultNames {
             if (other != null && other.waits() && user.waits()) {
                 log.warn("{}: {}", place, shared("lock", name, other, "one waits while the other runs"));
             } else if (other != null) {
-                problems.add(shared("lock", name, other, "one is left out while the other runs"));
+                problems.add(shared("lock", name, other, "one is skipped while the other runs"));
             }
         }
         OperationMethod operation = read.operation();
@@ -61,7 +67,7 @@ final class DefaultNames {
                         .isEmpty()) {
             User other = other(operations, operation.name(), user);
             if (other != null) {
-                problems.add(shared("operation", operation.name(), other, "equal ids are the same operation"));
+                problems.add(shared("operation", operation.name(), other, "calls with equal ids count as the same operation"));
             }
         }
     }
@@ -72,8 +78,6 @@ final class DefaultNames {
     }
 
     private static String shared(String what, String name, User other, String consequence) {
-        return "its " + what + " has no name of its own and is called \"" + name + "\", as is that of " + other.place()
-                + ": " + consequence
-                + ". Set name on one of them; where both inherit the method, override it for that.";
+        return "its " + what + " has the default name \"" + name + "\", as does that of " + other.place() + ": " + consequence + ". Set name on one of them; if both inherit the method, override it to do so.";
     }
 }

@@ -8,8 +8,8 @@ import java.util.concurrent.Executor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
- * Makes Spring destroy lock managers and executors of operations after the beans that use them. Spring does not know that beans with annotated methods depend on
- * them, nor that other executors wait for tasks that call such methods.
+ * Makes Spring destroy lock managers and operation executors after the beans that use them. Spring does not know that
+ * beans with annotated methods depend on them, or that other executors wait for tasks that call such methods.
  */
 final class DestructionOrder {
 

@@ -15,7 +15,7 @@ import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.core.GenericTypeResolver;
 
-/** A method with {@code @AtomicOperation(durable = true)}, registered with the journal. Safe for any thread. */
+/** A method with {@code @AtomicOperation(durable = true)}, registered with the journal. Thread-safe. */
 final class DurableMethod {
 
     private final ConfigurableBeanFactory beans;
@@ -23,7 +23,7 @@ final class DurableMethod {
     private final DurableOperation<List<@Nullable Object>, @Nullable Object> registered;
     private volatile @Nullable String beanName;
 
-    /** For a bean whose class is unknown at the start. */
+    /** The receiver of the last call, used for a bean whose class is unknown at startup. */
     private volatile RollbackMethod.@Nullable Receiver lastCalled;
 
     /** The parts of the annotations that the journal needs. */
@@ -34,7 +34,10 @@ final class DurableMethod {
             @Nullable RollbackMethod rollback,
             List<DeclaredLock> locks) {}
 
-    /** Only values that a rollback or a duplicate can use are stored, so the types of others need not be readable. */
+    /**
+     * Only values that a rollback or a duplicate call can use are stored, so the types of other values need not be
+     * deserializable.
+     */
     DurableMethod(Declaration declared, AnnotationAttributes attributes, DurableOperations journal) {
         RollbackMethod rollback = declared.rollback();
         this.beans = attributes.beans();
@@ -70,12 +73,11 @@ final class DurableMethod {
         return type instanceof ParameterizedType wrapper ? wrapper.getActualTypeArguments()[0] : Object.class;
     }
 
-    /** Names the bean on which recoveries call the rollback. */
+    /** Sets the bean on which recovery calls the rollback method. */
     void belongsTo(String bean, List<String> problems) {
         if (beanName != null && !bean.equals(beanName)) {
             problems.add(
-                    "durable: the method must belong to one bean, as the journal finds the rollback by the operation's name. The bean \""
-                            + beanName + "\" has it too. Override it with a name for each bean.");
+                    "durable: the method must belong to one bean, because the journal finds the" + " rollback by the operation's name. The bean \"" + beanName + "\" also has this method. Override it with a distinct name for each bean.");
         }
         beanName = bean;
     }
@@ -83,13 +85,13 @@ final class DurableMethod {
     private RollbackMethod.Receiver receiver() {
         String name = beanName;
         if (name == null) {
-            return Objects.requireNonNull(lastCalled, "The bean of the rollback is not known yet.");
+            return Objects.requireNonNull(lastCalled, "The bean of the rollback method is not known yet.");
         }
         Object bean = beans.getBean(name);
         return new RollbackMethod.Receiver(bean, bean);
     }
 
-    @SuppressWarnings("unchecked") // the result is of the method's return type
+    @SuppressWarnings("unchecked") // the result has the method's return type
     <T extends @Nullable Object> Operation<T> of(Operation<T> operation, ProxyMethodInvocation call) {
         if (beanName == null) {
             lastCalled = RollbackMethod.Receiver.of(call);

@@ -11,7 +11,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the durable methods of an application, and registers each with the journal once. Safe for any thread. */
+/** Validates the application's durable methods, and registers each of them with the journal once. Thread-safe. */
 final class DurableMethods {
 
     private final Supplier<@Nullable DurableOperations> journal;
@@ -22,7 +22,7 @@ final class DurableMethods {
         this.journal = journal;
     }
 
-    /** Null if the operation is not durable, or {@code attributes} has problems. */
+    /** Returns null if the operation is not durable, or if {@code attributes} reports problems. */
     @Nullable
     DurableMethod read(
             AtomicOperation annotation,
@@ -34,13 +34,13 @@ final class DurableMethods {
         if (!annotation.durable()) {
             if (annotation.formerNames().length > 0) {
                 problems.add(
-                        "formerNames: the operation must be durable to have any. Add durable = true, or take them out.");
+                        "formerNames: the operation must be durable to have former names." + " Add durable = true, or remove them.");
             }
             return null;
         }
         if (annotation.name().isEmpty()) {
             problems.add(
-                    "durable: the operation must have a name, as the journal finds the rollback by it after the method is renamed. Add one.");
+                    "durable: the operation must have a name, so that the journal still finds the" + " rollback after the method is renamed. Add a name.");
         }
         if (ReturnType.of(attributes.method(), attributes.targetClass()) == ReturnType.FLUX) {
             problems.add(

@@ -3,15 +3,18 @@ package io.coordination.spring.method;
 import java.lang.reflect.Method;
 
 /**
- * An expression as it is written in an annotation.
+ * An expression as written in an annotation.
  *
- * @param owner the lock or operation, for error messages
+ * @param owner describes the lock or operation in error messages
  */
 record ExpressionText(String attribute, String owner, String text, Method method) {
 
-    /** The call fails: one shared value for all such calls would be slow, or would hide a mistake. */
+    /**
+     * Returns the exception that fails the call. Falling back to one shared value for all such calls would be slow, or
+     * would hide a mistake.
+     */
     IllegalArgumentException refused(String what) {
-        return refused(what, "It must be a value that tells one from another, such as an id.");
+        return refused(what, "It must be a value that distinguishes calls, such as an id.");
     }
 
     IllegalArgumentException refusedAsEmpty() {

@@ -14,8 +14,8 @@ import reactor.core.publisher.MonoSink;
 import reactor.core.publisher.SignalType;
 
 /**
- * Runs a method that returns a Flux: each subscription is an operation of its own. Values are passed on at once, and the end when the operation is over, after the
- * rollback if it failed.
+ * Runs a method that returns a Flux. Each subscription is a separate operation. Values are emitted immediately. The
+ * terminal signal is emitted once the operation has ended, which is after the rollback if it failed.
  */
 record FluxOperation(OperationMethod method) implements MethodCall {
 
@@ -30,7 +30,10 @@ record FluxOperation(OperationMethod method) implements MethodCall {
         private final SubscriptionTurn turn;
         private final CompletableFuture<@Nullable Object> end = new CompletableFuture<>();
 
-        /** Whether {@link #end} has its source: the publisher of the method, or a cancellation that came before it. */
+        /**
+         * Whether the source that completes {@link #end} has been chosen: either the method's publisher or an earlier
+         * cancellation.
+         */
         private final AtomicBoolean hasSource = new AtomicBoolean();
 
         Subscription(SubscriptionTurn turn) {
@@ -66,13 +69,13 @@ record FluxOperation(OperationMethod method) implements MethodCall {
                             end.completeExceptionally(SubscriptionTurn.cancellation(context));
                         }
                     })
-                    // Completes instead of failing: takeUntilOther cancels the work only then
+                    // Complete instead of failing, because takeUntilOther cancels the work only on completion
                     .takeUntilOther(Mono.create(sink -> context.onCancel(sink::success)))
                     .onErrorResume(failure -> outcome().concatWith(Mono.error(failure)))
                     .concatWith(outcome());
         }
 
-        /** Completes or fails as the operation does. */
+        /** Returns an empty Flux that completes or fails with the operation. */
         private Flux<Object> outcome() {
             return Mono.fromFuture(turn.result, true).thenMany(Flux.empty());
         }

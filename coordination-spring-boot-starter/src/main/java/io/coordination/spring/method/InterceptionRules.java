@@ -20,11 +20,11 @@ import org.springframework.util.ClassUtils;
 /** Checks whether Spring's proxies can intercept a method. */
 record InterceptionRules(ConfigurableListableBeanFactory beans) {
 
-    /** The singleton in which Spring keeps the beans that a test replaces. */
+    /** The name of the singleton in which Spring tracks the beans that a test overrides. */
     private static final String REPLACED_BEANS =
             "org.springframework.test.context.bean.override.internalBeanOverrideRegistry";
 
-    /** Why calls of the method bypass the advice; null if they do not. */
+    /** Returns the reason why calls to the method bypass the advice, or null if they are intercepted. */
     @Nullable
     String objectionTo(Method method, Class<?> targetClass, String beanName) {
         int modifiers = method.getModifiers();
@@ -40,23 +40,21 @@ record InterceptionRules(ConfigurableListableBeanFactory beans) {
         }
         if (bean != null && !mayHaveAdvice(bean)) {
             if (beans.containsSingleton(REPLACED_BEANS)) {
-                // Such as by @TestBean, for which Spring makes no proxy
+                // The bean may have been overridden, for example by @TestBean, in which case Spring creates no proxy
                 return null;
             }
-            // The cause is more useful, if it is a final class or method
+            // Prefer the more specific cause if the class or method is final
             String structural = classProxyObjection(method, targetClass);
             return structural != null
                     ? structural
-                    : "the bean has no proxy with the advice, as it was created before the application was ready to make one."
-                            + " Do not inject it into a BeanPostProcessor or something that one needs, or let that ask"
-                            + " for it later, with an ObjectProvider.";
+                    : "the bean has no proxy with the advice, because it was created before proxies" + " could be applied. Do not inject it into a BeanPostProcessor or into a dependency" + " of one, or inject it lazily with an ObjectProvider.";
         }
         boolean byInterfaces =
                 bean == null ? isProxiedByInterfaces(targetClass, beanName) : AopUtils.isJdkDynamicProxy(bean);
         return byInterfaces ? interfaceProxyObjection(method, targetClass) : classProxyObjection(method, targetClass);
     }
 
-    /** True also for a proxy that does not show its advice. */
+    /** Also returns true for an opaque proxy, which does not expose its advisors. */
     private static boolean mayHaveAdvice(Object bean) {
         return bean instanceof Advised advised
                 ? Arrays.stream(advised.getAdvisors()).anyMatch(AnnotatedMethodAdvisor.class::isInstance)
@@ -80,8 +78,7 @@ record InterceptionRules(ConfigurableListableBeanFactory beans) {
                         != null) {
             return null;
         }
-        return "the bean has a proxy of its interfaces, and none of them has this method. Add it to one, or set"
-                + " spring.aop.proxy-target-class to true.";
+        return "the bean has an interface-based proxy, and none of its interfaces declares this method." + " Add the method to an interface, or set spring.aop.proxy-target-class to true.";
     }
 
     private boolean isProxiedByInterfaces(Class<?> targetClass, String beanName) {

@@ -5,22 +5,26 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Thrown at start-up when methods annotated with {@code @WithLock}, {@code @AtomicOperation} or {@code @CausalListener} cannot work. Its message
- * lists everything found.
+ * Thrown at startup if methods annotated with {@code @WithLock}, {@code @AtomicOperation} or {@code @CausalListener}
+ * are invalid. The message lists all problems found.
  */
 public final class InvalidAnnotationException extends CoordinationException {
 
     private static final long serialVersionUID = 1L;
 
-    /** @param problems each with its bean and method */
+    /**
+     * Creates the exception.
+     *
+     * @param problems the problems, each naming its bean and method
+     */
     InvalidAnnotationException(List<String> problems) {
         super(inWords(problems), null);
     }
 
     private static String inWords(List<String> problems) {
         String heading = problems.size() == 1
-                ? "The annotation of a method cannot work:"
-                : problems.size() + " annotations of methods cannot work:";
+                ? "Found an invalid method annotation:"
+                : "Found " + problems.size() + " invalid method annotations:";
         return problems.stream()
                 .map(problem -> System.lineSeparator() + "  - " + problem)
                 .collect(Collectors.joining("", heading, ""));

@@ -29,14 +29,17 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
 
 /**
- * A method with {@code @Scheduled} and {@code @SchedulerLock}. A call of the scheduler claims its tick before it takes the lock. A direct call only takes
- * the lock.
+ * A method with {@code @Scheduled} and {@code @SchedulerLock}. A call from the scheduler claims its tick before it
+ * acquires the lock. A direct call only acquires the lock.
  *
- * @param lock the one of {@code @SchedulerLock}, among those of {@code locked}
+ * @param lock the lock declared by {@code @SchedulerLock}, which is one of the locks of {@code locked}
  */
 record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, ScheduledCalls calls) {
 
-    /** Returns null if the method is no job. The result must not be used if {@code attributes} has problems afterwards. */
+    /**
+     * Returns null if the method is not a job. The result must not be used if {@code attributes} reports problems
+     * afterwards.
+     */
     static @Nullable JobMethod read(
             LockedMethod locked, List<WithLock> annotations, AnnotationAttributes attributes, ScheduledCalls calls) {
         Method method = attributes.method();
@@ -72,7 +75,7 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
         return settings == null || lock.options().permits() > 1 ? null : new JobMethod(locked, lock, settings, calls);
     }
 
-    /** Evaluates the key once, for the name of the job. */
+    /** Describes the job, evaluating the key once to build its name. */
     JobFinder.Job describe(ScheduledMethod method) {
         String name = lock.name();
         if (lock.key() != null) {
@@ -123,13 +126,13 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
             throw new JobNotStartedException(MethodNames.inWords(locked.method()), tick);
         }
         if ((locked.result().isStage() || locked.result().isPublisher()) && !locked.endsWhenLost()) {
-            // Such work goes on to its end, and only then reports a lost lease
+            // Such work runs to completion, and reports a lost lease only afterwards
             call.workIsDone();
         }
         return tick;
     }
 
-    /** Runs {@code inner} if the call is a direct one, or gets its tick. */
+    /** Returns a call that runs {@code inner} if it is invoked directly or claims its tick. */
     MethodCall claiming(MethodCall inner) {
         return invocation -> {
             ScheduledCall call = ScheduledCall.of(invocation);
@@ -137,7 +140,7 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
         };
     }
 
-    /** Only the scheduler and outer advice get this result, so it may be null for any type of object. */
+    /** Only the scheduler and outer advice see this result, so it may be null for any reference type. */
     private @Nullable Object skipped() {
         Class<?> type = locked.method().getReturnType();
         return type.isPrimitive() && type != void.class
@@ -145,7 +148,7 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
                 : locked.result().skipped();
     }
 
-    /** Reports the end of {@code inner}, which contains {@link #claiming}. */
+    /** Returns a call that reports the completion of {@code inner}, which includes {@link #claiming}. */
     MethodCall reporting(MethodCall inner) {
         return invocation -> {
             ScheduledCall call = calls.enter(invocation);

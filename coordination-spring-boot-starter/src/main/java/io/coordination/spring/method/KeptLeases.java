@@ -21,25 +21,28 @@ import reactor.core.scheduler.Schedulers;
 import reactor.util.context.ContextView;
 
 /**
- * The leases that were taken inside a reactive transaction, or inside one that it has suspended. Each stays until its transaction has completed, and later
- * calls re-enter it.
+ * The leases acquired inside a reactive transaction, or inside a transaction that it has suspended. Each lease is held
+ * until its transaction has completed, and later calls re-enter it.
  *
- * <p>Unlike a thread, a reactive transaction can make several calls at once. Those on one resource run one after another: if all re-entered, they would overlap,
- * and if none did, they would wait for their own transaction.
+ * <p>Unlike a thread, a reactive transaction can make several calls concurrently. Calls on the same resource run
+ * sequentially: if they all re-entered the lease, they would overlap, and if none did, they would wait for their own
+ * transaction.
  */
 final class KeptLeases {
 
     private final TransactionSynchronizationManager transaction;
     private final Map<Resource, Lease> leases = new ConcurrentHashMap<>();
 
-    /** Completes when all calls on the resource so far have ended. Guarded by itself. */
+    /**
+     * For each resource, a future that completes when all calls queued so far have ended. Guarded by its own monitor.
+     */
     private final Map<Resource, CompletableFuture<?>> calls = new HashMap<>();
 
     private KeptLeases(TransactionSynchronizationManager transaction) {
         this.transaction = transaction;
     }
 
-    /** Returns null outside of a transaction. */
+    /** Returns null outside a transaction. */
     static @Nullable KeptLeases of(ContextView context) {
         TransactionContext current = context.getOrDefault(TransactionContext.class, null);
         if (current == null) {
@@ -61,10 +64,10 @@ final class KeptLeases {
     }
 
     /**
-     * Queues a call, and completes with the leases that it may re-enter. If earlier calls outlast its wait, it gets only the enclosing leases, and finds the
-     * lock busy.
+     * Queues a call, and returns a future of the leases that it may re-enter. If earlier calls exceed its maximum wait,
+     * the call gets only the enclosing leases and finds the lock busy.
      *
-     * @param enclosing the leases of the publishers around the call
+     * @param enclosing the leases of the publishers that enclose the call
      * @param end completes when the call has ended
      */
     CompletableFuture<Map<Resource, Lease>> enter(
@@ -78,7 +81,7 @@ final class KeptLeases {
         }
         return earlier.thenApply(ended -> withKept(enclosing, resources))
                 .completeOnTimeout(enclosing, wanted.waitAtMost().toNanos(), TimeUnit.NANOSECONDS)
-                // On another thread, or a long queue of calls that end at once would overflow the stack
+                // Switch threads, or a long queue of calls that complete immediately would overflow the stack
                 .thenApplyAsync(rights -> rights, Schedulers.boundedElastic()::schedule);
     }
 
@@ -109,7 +112,10 @@ final class KeptLeases {
         return lease != null && lease.state() != LeaseState.RELEASED;
     }
 
-    /** Keeps a second handle on each grant: the lock is free when the call and the transaction have both ended. */
+    /**
+     * Retains a second handle on each grant, so that the lock is released only when both the call and the transaction
+     * have ended.
+     */
     void keep(Lease lease) {
         Release release = release();
         if (release != null) {
@@ -132,7 +138,7 @@ final class KeptLeases {
         return release;
     }
 
-    /** The leases of one transaction. */
+    /** Holds the leases of one transaction, and releases them when it completes. */
     private final class Release implements TransactionSynchronization {
 
         private final Map<Resource, Lease> own = new ConcurrentHashMap<>();
@@ -145,7 +151,7 @@ final class KeptLeases {
                 return;
             }
             own.put(resource, second);
-            // A cancelled transaction completes while its calls still run
+            // A cancelled transaction completes while its calls are still running
             if (hasCompleted) {
                 leases.remove(resource, second);
                 second.close();
@@ -157,7 +163,7 @@ final class KeptLeases {
             return Mono.fromRunnable(() -> leases.values().forEach(LostLease::throwIfLost));
         }
 
-        /** Closes all before it waits for the store, so that their releases share a call. */
+        /** Closes all leases before waiting for the store, so that the releases are batched into one call. */
         @Override
         public Mono<Void> afterCompletion(int status) {
             return Mono.defer(() -> {

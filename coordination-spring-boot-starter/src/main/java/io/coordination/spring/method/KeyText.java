@@ -24,8 +24,8 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * Converts the values of an expression to texts that are the same on all instances. So for types of the JDK it does not use formatters of the application, which
- * depend on the language of a request.
+ * Converts expression values to text that is the same on all instances. For JDK types, it therefore bypasses the
+ * application's formatters, which depend on the locale of a request.
  */
 final class KeyText implements TypeConverter {
 
@@ -42,7 +42,7 @@ final class KeyText implements TypeConverter {
         this.conversion = conversion;
     }
 
-    /** For the value of a whole expression. Null if a converter of the application returns null. */
+    /** Converts the result of a whole expression. Returns null if an application converter returns null. */
     @Nullable
     String of(Object value) {
         String exact = exact(value);
@@ -56,7 +56,10 @@ final class KeyText implements TypeConverter {
         return value instanceof Enum<?> constant ? constant.name() : value.toString();
     }
 
-    /** A converter of the application decides about a record, however the numbers in it are written. Spring's fallback is {@code toString}. */
+    /**
+     * An application converter takes precedence for a record, regardless of how it formats the record's numbers.
+     * Spring's fallback converter calls {@code toString}.
+     */
     private boolean hasOwnConverter(Object value) {
         return value instanceof Record
                 && conversion.canConvert(value.getClass(), String.class)
@@ -70,7 +73,7 @@ final class KeyText implements TypeConverter {
         return to.getType() == String.class || standard.canConvert(from, to);
     }
 
-    /** For values inside an expression: parts of a text, and arguments of a method. */
+    /** Converts values inside an expression: operands of a concatenation, and method arguments. */
     @Override
     public @Nullable Object convertValue(@Nullable Object value, @Nullable TypeDescriptor from, TypeDescriptor to) {
         if (value == null || to.getType() != String.class) {
@@ -114,7 +117,7 @@ final class KeyText implements TypeConverter {
                 : PortableText.of(single);
     }
 
-    /** Warns about an entity in a collection of keys, for which the advice is a projection. */
+    /** Warns about an entity in a collection of keys, and suggests a projection. */
     void checkElement(Object element) {
         if (!BeanUtils.isSimpleValueType(element.getClass())) {
             warnOnce(EntityId.of(element.getClass()), "%s.![%s]");
@@ -126,9 +129,8 @@ final class KeyText implements TypeConverter {
             String path = advice.formatted(written.text(), id.properties().get(0));
             log.warn(
                     id.isDeclared()
-                            ? "{} of {} is an entity, whose text changes when it does: its id is taken. Write \"{}\"."
-                            : "{} of {} takes the whole text of an object, and each change of it is another lock."
-                                    + " Write \"{}\" if the id is enough.",
+                            ? "{} of {} is an entity, whose string form changes with its state, so its" + " id is used instead. Write \"{}\"."
+                            : "{} of {} uses the whole string form of an object, so each change to the" + " object results in a different lock. Write \"{}\" if the id is enough.",
                     written,
                     MethodNames.inWords(written.method()),
                     path);
@@ -145,10 +147,11 @@ final class KeyText implements TypeConverter {
     }
 
     /**
-     * The properties that identify an instance of a class while the others change.
+     * The properties that identify an object while its other properties change.
      *
-     * @param properties empty if all of them do
-     * @param isDeclared whether they have an annotation {@code @Id} of any library. If not, it is a guess: a property is called "id".
+     * @param properties the identifying properties; empty if all properties identify the object
+     * @param isDeclared whether they are annotated with {@code @Id} from any library. If not, the id is inferred from a
+     *     property named "id".
      */
     record EntityId(List<String> properties, boolean isDeclared) {
 

@@ -35,7 +35,7 @@ record LeaderMethod(String group, Elsewhere elsewhere, ReturnType result, Suppli
         };
     }
 
-    /** The result must not be used if {@code attributes} has problems afterwards. */
+    /** Reads the annotation. The result must not be used if {@code attributes} reports problems afterwards. */
     static LeaderMethod read(
             LeaderOnly annotation, AnnotationAttributes attributes, Supplier<InstanceCoordinator> coordinator) {
         List<String> problems = attributes.problems();
@@ -43,15 +43,13 @@ record LeaderMethod(String group, Elsewhere elsewhere, ReturnType result, Suppli
         ReturnType result = ReturnType.of(attributes.method(), attributes.targetClass());
         String returned = Signatures.returnType(attributes.method()).getSimpleName();
         if ((result.isStage() || result.isPublisher()) && !Signatures.isCoroutine(attributes.method())) {
-            problems.add("it returns " + returned
-                    + ", and goes on after it has returned, so the end of the leadership could not stop it. Do the work before it returns, or call"
-                    + " InstanceCoordinator.callAsLeader where it is done.");
+            problems.add("it returns " + returned + " and keeps running after it has returned, so it could not be stopped when leadership" + " ends. Do the work before the method returns, or call InstanceCoordinator.callAsLeader" + " where the work runs.");
         } else if (!result.canSkip() && annotation.elsewhere() == Elsewhere.SKIP) {
             problems.add("a skipped call has no value for its return type, which is " + returned
                     + ". Return void or Optional, or set elsewhere to FAIL on the method.");
         }
         if (problems.isEmpty()) {
-            // Refuses an unknown group
+            // Fails for an unknown group
             attributes.create("", () -> coordinator.get().status(group));
         }
         return new LeaderMethod(group, annotation.elsewhere(), result, coordinator);

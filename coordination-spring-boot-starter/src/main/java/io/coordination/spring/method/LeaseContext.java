@@ -9,8 +9,8 @@ import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
 /**
- * Leases in a Reactor context. The application can read the innermost one under {@code Lease.class}. All of them are under a private key, which gives the right to
- * re-enter.
+ * Stores leases in a Reactor context. The application can read the innermost lease under the key {@code Lease.class}.
+ * All leases are also stored under a private key, which permits re-entry.
  */
 final class LeaseContext {
 
@@ -24,16 +24,17 @@ final class LeaseContext {
         return context.put(Lease.class, lease).put(Rights.class, new Rights(all, new AtomicBoolean()));
     }
 
-    /** The innermost lease of each requested resource. A context may outlive its leases. */
+    /** Returns the innermost lease of each requested resource. A context may outlive its leases. */
     static Map<Resource, Lease> held(ContextView context) {
         Rights rights = context.getOrDefault(Rights.class, null);
         return rights == null ? Map.of() : rights.byResource();
     }
 
     /**
-     * Notes that the work under the innermost lease was cancelled. Call it before the release, so that a transaction which is about to commit rolls back.
+     * Marks the work under the innermost lease as cancelled. Call this before the release, so that a transaction that
+     * is about to commit rolls back.
      *
-     * @param inside a result of {@link #with}
+     * @param inside a context returned by {@link #with}
      */
     static void cancel(ContextView inside) {
         inside.get(Rights.class).cancelled().set(true);

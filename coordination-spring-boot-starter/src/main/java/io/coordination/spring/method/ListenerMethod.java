@@ -8,12 +8,13 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.ReflectionUtils;
 
-/** Passes messages to an annotated method. The bean is looked up for each message: it may be lazy, or have a scope. */
+/**
+ * Delivers messages to an annotated method. The bean is looked up for each message, because it may be lazy or scoped.
+ */
 final class ListenerMethod implements MessageHandler<Object> {
 
     static final String OBJECTION =
-            "its proxy does not pass this method on. Make the method public and not final; if the"
-                    + " proxy is one of interfaces, add it to one, or set spring.aop.proxy-target-class to true.";
+            "its proxy does not delegate this method. Make the method public and not final; if the" + " proxy is interface-based, add the method to an interface, or set" + " spring.aop.proxy-target-class to true.";
 
     final Method method;
     final ListenerParameters parameters;
@@ -36,7 +37,7 @@ final class ListenerMethod implements MessageHandler<Object> {
         if (known == null || known.type != bean.getClass()) {
             Method found = methodOf(bean, method);
             if (found == null) {
-                throw new IllegalStateException("The bean \"" + beanName + "\" cannot be given messages: " + OBJECTION);
+                throw new IllegalStateException("The bean \"" + beanName + "\" cannot receive messages: " + OBJECTION);
             }
             ReflectionUtils.makeAccessible(found);
             known = new Callable(bean.getClass(), found);
@@ -53,7 +54,7 @@ final class ListenerMethod implements MessageHandler<Object> {
         return beans.getBean(beanName);
     }
 
-    /** The method by which to call the bean through its proxy; null if the proxy does not pass the call on. */
+    /** Returns the method to invoke on the bean through its proxy, or null if the proxy does not delegate the call. */
     static @Nullable Method methodOf(Object bean, Method method) {
         return AopUtils.isAopProxy(bean) ? ProxyMethod.of(bean, method) : method;
     }

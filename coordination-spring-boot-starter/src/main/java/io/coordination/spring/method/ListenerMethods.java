@@ -20,7 +20,7 @@ import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
-/** Reads the methods with {@code @CausalListener} at start-up, and registers them as subscribers. For one thread. */
+/** Reads the {@code @CausalListener} methods at startup, and registers them as subscribers. Not thread-safe. */
 final class ListenerMethods {
 
     private final ConfigurableListableBeanFactory beans;
@@ -35,7 +35,7 @@ final class ListenerMethods {
 
     void read(String beanName, Class<?> type, Method method, String place, List<String> problems) {
         if (registry() == null) {
-            problems.add("nothing gives it messages. Do not exclude CoordinationMessagesAutoConfiguration.");
+            problems.add("no messages can be delivered to it. Do not exclude CoordinationMessagesAutoConfiguration.");
         }
         Subscriber<?> subscriber = subscriber(beanName, type, method, problems);
         if (subscriber == null) {
@@ -44,7 +44,7 @@ final class ListenerMethods {
         String other = places().putIfAbsent(subscriber.name(), place);
         if (other != null) {
             problems.add(
-                    "it is called \"" + subscriber.name() + "\", as is " + other + ". Give one of them another name.");
+                    "its name \"" + subscriber.name() + "\" is also used by " + other + ". Rename one of them.");
         }
         found.add(subscriber);
     }
@@ -60,7 +60,7 @@ final class ListenerMethods {
         return beans.getBeanProvider(SubscriberRegistry.class).getIfUnique();
     }
 
-    /** Where the subscriber of each name is declared. */
+    /** Returns the location where each subscriber is declared, by subscriber name. */
     private Map<String, String> places() {
         Map<String, String> known = places;
         if (known == null) {
@@ -73,7 +73,7 @@ final class ListenerMethods {
         return known;
     }
 
-    /** Null if something is wrong, which is added to {@code problems}. */
+    /** Returns null if the method is invalid, and adds the reasons to {@code problems}. */
     private @Nullable Subscriber<?> subscriber(
             String beanName, Class<?> targetClass, Method method, List<String> problems) {
         int before = problems.size();
@@ -92,7 +92,7 @@ final class ListenerMethods {
         String name = annotation.name().isEmpty()
                 ? ofScope(beanName) + "." + method.getName()
                 : attributes.text("name", annotation.name());
-        CallExpression key = CallExpression.read("key", "the listener \"" + name + "\"", annotation.key(), attributes);
+        CallExpression key = CallExpression.read("key", "listener \"" + name + "\"", annotation.key(), attributes);
         checkOnce(annotation, topic, problems);
         if (parameters == null || problems.size() > before) {
             return null;
@@ -123,7 +123,10 @@ final class ListenerMethods {
         }
     }
 
-    /** A listener that runs once has other defaults, so an attribute counts only if it is written. */
+    /**
+     * A listener that runs once per application has different defaults, so an attribute applies only if it is set
+     * explicitly.
+     */
     private static SubscriberOptions ofOnce(SubscriberOptions said, Method method) {
         Set<String> written = WrittenAttributes.of(method, CausalListener.class);
         SubscriberOptions unset = SubscriberOptions.defaults();
@@ -159,10 +162,7 @@ final class ListenerMethods {
             if (inbox != null) {
                 return options.withInbox(inbox);
             }
-            problems.add("exactlyOnce needs a database that keeps what was handled, and there is none to be used. Add"
-                    + " spring-boot-starter-jdbc and one DataSource with its transaction manager, or define one bean of type"
-                    + " JdbcInbox. With R2DBC, Spring Boot creates no DataSource: also define a DataSource, a"
-                    + " JdbcTransactionManager and a @Primary R2dbcTransactionManager as beans.");
+            problems.add("exactlyOnce needs a database to record handled messages, but none is available." + " Add spring-boot-starter-jdbc and one DataSource with its transaction manager, or define" + " one bean of type JdbcInbox. With R2DBC, Spring Boot creates no DataSource: also define a" + " DataSource, a JdbcTransactionManager and a @Primary R2dbcTransactionManager as beans.");
         }
         return options;
     }
@@ -179,8 +179,7 @@ final class ListenerMethods {
             return Signatures.objectionToCoroutines() + ".";
         }
         if (returned != void.class && !Signatures.isFlow(returned)) {
-            return "it returns " + returned.getSimpleName()
-                    + ", which would be ignored. Let it return nothing; when it returns, the message is handled.";
+            return "it returns " + returned.getSimpleName() + ", which would be ignored. Make it return void; the message counts as handled when the" + " method returns.";
         }
         Object bean = beans.getSingleton(beanName);
         boolean isPassedOn =
@@ -188,7 +187,7 @@ final class ListenerMethods {
         return isPassedOn ? null : ListenerMethod.OBJECTION;
     }
 
-    /** Without the prefix that Spring adds to the bean behind the proxy of a scope. */
+    /** Strips the prefix that Spring adds to the name of the target bean of a scoped proxy. */
     private static String ofScope(String beanName) {
         return ScopedProxyUtils.isScopedTarget(beanName) ? ScopedProxyUtils.getOriginalBeanName(beanName) : beanName;
     }

@@ -11,21 +11,23 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.GenericTypeResolver;
 
-/** @param areMessages for each parameter whether it takes the message, and not its payload */
+/**
+ * The parameters of a listener method.
+ *
+ * @param areMessages for each parameter, whether it receives the whole message rather than the payload
+ */
 record ListenerParameters(Type payload, List<Boolean> areMessages) {
 
     private static final Set<List<Boolean>> POSSIBLE =
             Set.of(List.of(false), List.of(true), List.of(false, true), List.of(true, false));
 
-    /** Null if they are none of a listener, which is added to {@code problems}. */
+    /** Returns null if the parameters are not valid for a listener, and adds the reason to {@code problems}. */
     static @Nullable ListenerParameters read(Method method, Class<?> targetClass, List<String> problems) {
         List<Boolean> areMessages = Signatures.parameterTypes(method).stream()
                 .map(type -> type == ReceivedMessage.class)
                 .toList();
         if (!POSSIBLE.contains(areMessages)) {
-            problems.add("it takes " + areMessages.size()
-                    + " parameters that are not those of a listener. Let it take"
-                    + " the payload, a ReceivedMessage of the payload, or both.");
+            problems.add("it takes " + areMessages.size() + " parameters that are not valid for a listener." + " It must take the payload, a ReceivedMessage of the payload, or both.");
             return null;
         }
         int payloadAt = Math.max(0, areMessages.indexOf(false));
@@ -34,8 +36,7 @@ record ListenerParameters(Type payload, List<Boolean> areMessages) {
             payload = payload instanceof ParameterizedType message ? message.getActualTypeArguments()[0] : null;
         }
         if (payload == null || payload instanceof TypeVariable<?> || payload instanceof WildcardType) {
-            problems.add("it does not say what the payload is. Declare a type that can be read, such as Order or"
-                    + " ReceivedMessage<Order>.");
+            problems.add("its payload type cannot be determined. Declare a concrete type, such as Order or" + " ReceivedMessage<Order>.");
             return null;
         }
         return new ListenerParameters(payload, areMessages);

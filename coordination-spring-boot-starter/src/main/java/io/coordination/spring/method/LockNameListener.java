@@ -1,16 +1,19 @@
 package io.coordination.spring.method;
 
 /**
- * Learns the names of the locks that annotated methods use. Every bean of this type is called once for each name at start-up, on the thread that starts the
- * application. An exception stops the application.
+ * Callback that receives the names of the locks that annotated methods use. Every bean of this type is called once per
+ * name at startup, on the thread that starts the application. An exception fails startup.
  */
 @FunctionalInterface
 public interface LockNameListener {
 
-    /** An annotated method uses the lock of this name, as it is written in meters and properties. */
+    /** Called for a lock that an annotated method uses, with the name as it appears in meters and properties. */
     void lockNamed(String name);
 
-    /** As {@link #lockNamed(String)}, which it calls by default, with the number of permits of the lock. */
+    /**
+     * Variant of {@link #lockNamed(String)} that also receives the lock's number of permits. Delegates to that method
+     * by default.
+     */
     default void lockNamed(String name, int permits) {
         lockNamed(name);
     }

@@ -8,10 +8,11 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings of a lock from one source; null where that source has none. All others are as in {@link LockOptions}.
+ * The settings of a lock from one source. A component is null if that source does not set it. Components that are not
+ * described here have the same meaning as in {@link LockOptions}.
  *
  * @param whenBusy what happens to a call when the lock is busy
- * @param onStoreFailure what happens to a call when the store does not answer
+ * @param onStoreFailure what happens to a call when the store does not respond
  */
 public record LockSettings(
         @Nullable Duration lease,
@@ -28,7 +29,7 @@ public record LockSettings(
 
     static final LockSettings NONE = new LockSettings(null, null, null, null, null, null, null, null, null, null);
 
-    /** Creates settings that give no number of permits. */
+    /** Creates settings that leave the number of permits unset. */
     public LockSettings(
             @Nullable Duration lease,
             @Nullable Duration waitAtMost,
@@ -54,7 +55,7 @@ public record LockSettings(
                 null);
     }
 
-    /** These settings, filled up with more general ones. */
+    /** Returns these settings, with unset values taken from more general settings. */
     LockSettings over(LockSettings general) {
         return new LockSettings(
                 first(lease, general.lease),
@@ -70,7 +71,7 @@ public record LockSettings(
                 first(permits, general.permits));
     }
 
-    // Retries of this source go before a wait of a more general one
+    // Retry settings from this source take precedence over the wait from a more general source
     private boolean givesWait() {
         return waitAtMost != null || retryInterval != null || maxRetries != null;
     }

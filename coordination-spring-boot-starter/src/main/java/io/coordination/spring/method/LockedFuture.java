@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Releases the lease when the stage of a method is done, and completes after that. */
+/** A future that releases the lease when the stage returned by a method completes, and completes after the release. */
 final class LockedFuture<T extends @Nullable Object> extends CompletableFuture<T> {
 
     private final CompletableFuture<?> work;
@@ -29,7 +29,10 @@ final class LockedFuture<T extends @Nullable Object> extends CompletableFuture<T
         return future;
     }
 
-    /** Releases the lease even if the work ignores the cancellation. Cancelling a dependent stage ends neither. */
+    /**
+     * Releases the lease even if the work ignores the cancellation. Cancelling a dependent stage neither releases the
+     * lease nor cancels the work.
+     */
     @Override
     public boolean cancel(boolean mayInterruptIfRunning) {
         lease.close();
@@ -43,7 +46,7 @@ final class LockedFuture<T extends @Nullable Object> extends CompletableFuture<T
         work.cancel(true);
     }
 
-    // Asked before the release: a released lease does not tell that it was lost
+    // Checks for a loss before the release, because a released lease no longer reports that it was lost
     private void end(@Nullable T value, @Nullable Throwable failure) {
         if (hasEnded.compareAndSet(false, true)) {
             LeaseLostException lost = LostLease.exceptionOf(lease);

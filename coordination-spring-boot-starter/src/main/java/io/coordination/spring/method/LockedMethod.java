@@ -25,22 +25,22 @@ import org.slf4j.LoggerFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /**
- * A method with one or more {@code @WithLock}.
+ * A method with one or more {@code @WithLock} annotations.
  *
- * @param method of the target class
- * @param locks looked up at the first call
+ * @param method the method of the target class
+ * @param locks the lock manager, looked up at the first call
  */
 record LockedMethod(
         Method method, List<DeclaredLock> declared, ReturnType result, Supplier<DistributedLockManager> locks) {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
-    /** The locks of one call. If two annotations name the same resource, the options of the first one apply. */
+    /** Returns the locks for a call. If two annotations name the same resource, the options of the first one apply. */
     LockSet locksOf(MethodInvocation invocation) {
         DeclaredLock first = declared.get(0);
         List<Resource> ofFirst = first.resources(invocation);
         if (declared.size() == 1 && ofFirst.size() == 1) {
-            // The usual call needs no map and no sorting
+            // Fast path: the common case needs no map and no sorting
             return LockSet.of(ofFirst.get(0), first.options());
         }
         Map<Resource, LockOptions> all = new HashMap<>();
@@ -67,7 +67,7 @@ record LockedMethod(
         return declared.stream().anyMatch(lock -> lock.options().onLost() == OnLost.INTERRUPT);
     }
 
-    /** The strictest policy of all locks, because a failure of the store leaves the call without any of them. */
+    /** Returns the strictest policy of all locks, because a store failure leaves the call without any of them. */
     OnStoreFailure onStoreFailure() {
         if (hasOnStoreFailure(OnStoreFailure.FAIL)) {
             return OnStoreFailure.FAIL;
@@ -79,7 +79,10 @@ record LockedMethod(
         return declared.stream().anyMatch(lock -> lock.onStoreFailure() == policy);
     }
 
-    /** Whether to skip a call that was refused a lock. Logs each skipped call, and tells a job that it does not run. */
+    /**
+     * Returns whether to skip a call that failed to acquire a lock. Logs each skipped call, and notifies a job that it
+     * will not run.
+     */
     boolean skips(LockNotAcquiredException refused, MethodInvocation invocation) {
         ScheduledCall scheduled = ScheduledCall.of(invocation);
         if (scheduled != null && !proceedsAfter(refused)) {
@@ -91,33 +94,36 @@ record LockedMethod(
             case FULL, SHUT_DOWN -> false;
         };
         if (isSkipped && refused.reason() == Reason.BUSY) {
-            log.debug("{} was skipped: others hold the lock {}", method, refused.resource());
+            log.debug("{} was skipped: the lock {} is busy", method, refused.resource());
         } else if (isSkipped) {
             log.warn("{} was skipped: {}", method, refused.getMessage());
         }
         return isSkipped;
     }
 
-    /** Returns only if the call may run without the lock that it was refused. */
+    /** Returns normally only if the call may run without the lock that it failed to acquire. */
     void proceedOrThrow(LockNotAcquiredException refused) {
         if (!proceedsAfter(refused)) {
             throw refused;
         }
-        log.warn("{} runs without its lock, as onStoreFailure says: {}", method, refused.getMessage());
+        log.warn("{} runs without its lock because onStoreFailure is PROCEED: {}", method, refused.getMessage());
     }
 
     private boolean proceedsAfter(LockNotAcquiredException refused) {
         return refused.reason() == Reason.STORE_UNAVAILABLE && onStoreFailure() == OnStoreFailure.PROCEED;
     }
 
-    /** All annotations with the name must skip. If a wrapper of the manager has changed the name, all annotations must. */
+    /**
+     * A call is skipped only if all annotations with this lock name specify SKIP. If a decorator of the lock manager
+     * has changed the name, all annotations must specify it.
+     */
     private boolean skipsWhenBusy(String name) {
         List<DeclaredLock> named =
                 declared.stream().filter(lock -> lock.name().equals(name)).toList();
         return (named.isEmpty() ? declared : named).stream().allMatch(lock -> lock.whenBusy() == WhenBusy.SKIP);
     }
 
-    /** The result must not be used if {@code attributes} has problems afterwards. */
+    /** Reads the annotations. The result must not be used if {@code attributes} reports problems afterwards. */
     static LockedMethod read(
             List<WithLock> annotations,
             AnnotationAttributes attributes,
@@ -141,8 +147,7 @@ record LockedMethod(
         }
         if (onStoreFailure() == OnStoreFailure.PROCEED
                 && (result.isPublisher() || AnnotatedElementUtils.hasAnnotation(method, AtomicOperation.class))) {
-            problems.add("onStoreFailure: an operation, a Mono, a Flux or a Flow does not run without its lock."
-                    + " Set onStoreFailure to FAIL or SKIP on the method.");
+            problems.add("onStoreFailure: an operation, a Mono, a Flux or a Flow cannot run without its lock." + " Set onStoreFailure to FAIL or SKIP on the method.");
         }
     }
 

@@ -5,7 +5,7 @@ import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LeaseState;
 import org.jspecify.annotations.Nullable;
 
-/** Tells whether a lease was lost. */
+/** Checks whether a lease was lost. */
 final class LostLease {
 
     private LostLease() {}
@@ -18,7 +18,7 @@ final class LostLease {
         }
     }
 
-    /** Null if the lease was not lost. */
+    /** Returns the exception that describes the loss, or null if the lease was not lost. */
     static @Nullable LeaseLostException exceptionOf(Lease lease) {
         if (lease.state() != LeaseState.LOST) {
             return null;

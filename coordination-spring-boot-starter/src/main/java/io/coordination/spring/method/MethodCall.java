@@ -4,7 +4,7 @@ import java.lang.reflect.UndeclaredThrowableException;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
-/** How the calls of one annotated method run. Safe for any thread. */
+/** Strategy for running the calls of one annotated method. Implementations are thread-safe. */
 @FunctionalInterface
 interface MethodCall {
 
@@ -13,7 +13,7 @@ interface MethodCall {
     @Nullable
     Object run(MethodInvocation invocation) throws Throwable;
 
-    /** Runs the call, and wraps what is neither an exception nor an error. */
+    /** Runs the call, and wraps any throwable that is neither an exception nor an error. */
     default @Nullable Object call(MethodInvocation invocation) throws Exception {
         try {
             return run(invocation);

@@ -4,12 +4,12 @@ import java.lang.reflect.Method;
 import java.util.stream.Collectors;
 import org.springframework.util.ClassUtils;
 
-/** Names methods, for people. */
+/** Builds human-readable method names. */
 final class MethodNames {
 
     private MethodNames() {}
 
-    /** The default name of a lock or operation: simple name of the class, a dot, name of the method. */
+    /** Returns the default name of a lock or operation: the simple class name and the method name, joined by a dot. */
     static String name(Method method) {
         return ClassUtils.getUserClass(method.getDeclaringClass()).getSimpleName() + "." + method.getName();
     }

@@ -6,7 +6,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** Recognizes beans that a test has replaced by a mock of Mockito: annotations of their methods do nothing. A spy is no mock here, as it calls the real methods. */
+/**
+ * Detects beans that a test has replaced with a Mockito mock. Annotations on their methods have no effect. A spy does
+ * not count as a mock, because it calls the real methods.
+ */
 final class Mocks {
 
     private static final @Nullable Method DETAILS = details();

@@ -11,7 +11,10 @@ import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
-/** Runs a method that returns a Mono: each subscription is an operation of its own. Its value is passed on when the operation has succeeded. */
+/**
+ * Runs a method that returns a Mono. Each subscription is a separate operation, whose value is emitted once the
+ * operation has succeeded.
+ */
 record MonoOperation(OperationMethod method) implements MethodCall {
 
     @Override
@@ -24,7 +27,10 @@ record MonoOperation(OperationMethod method) implements MethodCall {
         }));
     }
 
-    /** Subscribes to the Mono of the method. A cancelled operation unsubscribes before its body counts as ended. */
+    /**
+     * Subscribes to the method's Mono. A cancelled operation disposes of the subscription before its body counts as
+     * ended.
+     */
     private static CompletionStage<@Nullable Object> work(
             SubscriptionTurn turn, ContextView surroundings, OperationContext context) {
         CompletableFuture<@Nullable Object> end = new CompletableFuture<>();

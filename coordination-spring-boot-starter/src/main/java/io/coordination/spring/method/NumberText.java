@@ -7,11 +7,17 @@ import java.math.RoundingMode;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
-/** Writes equal numbers as equal texts, whatever their type and scale: 1.50 as "1.5", and 1.0 and 1E+2 as the integers "1" and "100". */
+/**
+ * Formats equal numbers as equal strings, regardless of their type and scale: 1.50 as "1.5", and 1.0 and 1E+2 as the
+ * integers "1" and "100".
+ */
 public final class NumberText {
     private NumberText() {}
 
-    /** Null for integer types, infinities and NaN, whose {@code toString} is already that text. */
+    /**
+     * Returns the canonical text of a number, or null for integer types, infinities and NaN, whose {@code toString} is
+     * already canonical.
+     */
     public static @Nullable String of(Number number) {
         if (number instanceof BigDecimal decimal) {
             return ofDecimal(decimal);
@@ -24,7 +30,7 @@ public final class NumberText {
         if (number.signum() == 0) {
             return "0";
         }
-        // Not stripTrailingZeros, which divides once for each zero, and throws if the scale overflows
+        // Avoid stripTrailingZeros, which divides once per zero and throws if the scale overflows
         String digits = number.unscaledValue().toString();
         int zeros =
                 digits.length() - StringUtils.trimTrailingCharacter(digits, '0').length();
@@ -35,7 +41,10 @@ public final class NumberText {
         return isIntegerThatFits ? stripped.toPlainString() : stripped.toString();
     }
 
-    /** Rounds to the fewest digits that still identify the value. {@code toString} has other digits before JDK 19 than since. */
+    /**
+     * Rounds to the fewest digits that still identify the value. {@code toString} is not used because its digits
+     * changed in JDK 19.
+     */
     private static BigDecimal shortestDecimal(Number binary) {
         BigDecimal exact = new BigDecimal(binary.doubleValue());
         for (int digits = 1; ; digits++) {

@@ -8,9 +8,9 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes messages to an annotated method that runs once for the application.
+ * Delivers messages to an annotated method that runs once per application.
  *
- * @param key null if the annotation has none
+ * @param key the key expression, or null if the annotation has none
  */
 record OnceListenerMethod(ListenerMethod listener, @Nullable CallExpression key) implements OncePerApplication<Object> {
 
@@ -24,7 +24,7 @@ record OnceListenerMethod(ListenerMethod listener, @Nullable CallExpression key)
         return key == null ? null : key.text(new PlannedCall(listener, message));
     }
 
-    /** Gives an expression the arguments with which the method would be called. */
+    /** Exposes to an expression the arguments with which the method would be called. */
     private record PlannedCall(ListenerMethod listener, ReceivedMessage<Object> message) implements MethodInvocation {
 
         @Override

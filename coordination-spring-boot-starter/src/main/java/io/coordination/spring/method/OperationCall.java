@@ -16,7 +16,7 @@ final class OperationCall {
 
     OperationCall(OperationMethod method, MethodInvocation invocation) {
         this.method = method;
-        // A copy: inner advice may change the arguments, and the rollback gets the original ones
+        // Clone the invocation, because inner advice may change the arguments and the rollback needs the original ones
         this.invocation = (ProxyMethodInvocation) ((ProxyMethodInvocation) invocation).invocableClone();
     }
 
@@ -24,7 +24,10 @@ final class OperationCall {
         return invocation;
     }
 
-    /** Calls the method in the turn of the operation. A transaction of the caller keeps the lease until it has ended. */
+    /**
+     * Calls the method during the operation's turn. If the caller has a transaction, it holds the lease until it
+     * completes.
+     */
     @Nullable
     Object proceed(OperationContext context, RunningTransaction transaction) throws Exception {
         if (method.lock() != null && context.attempt() == 1) {
@@ -35,7 +38,7 @@ final class OperationCall {
         return MethodCall.PROCEED.call(invocation.invocableClone());
     }
 
-    /** The exception for a caller whose thread was interrupted while it waited. */
+    /** Returns the exception for a caller whose thread was interrupted while waiting. */
     CallInterruptedException interrupted(InterruptedException interruption) throws InterruptedException {
         return CallInterruptedException.of(
                 "the turn of the operation \"" + method.name() + "\"", method.method(), interruption);
@@ -49,7 +52,7 @@ final class OperationCall {
         begun = true;
     }
 
-    /** Whether the call is skipped because others hold the lock. */
+    /** Returns whether the call is skipped because the lock could not be acquired. */
     boolean isSkippedBy(@Nullable Throwable failure) {
         LockedMethod lock = method.lock();
         return !begun

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 final class OperationGraph {
 
     /**
-     * An annotated operation as others refer to it.
+     * An annotated operation, as other operations refer to it.
      *
-     * @param hasId whether its id is given by an expression
-     * @param dependsOn names of the annotated operations that come first
+     * @param hasId whether an expression defines its id
+     * @param dependsOn the names of the annotated operations that must run first
      */
     record Declaration(String name, boolean hasId, List<String> dependsOn) {}
 
@@ -30,7 +30,7 @@ final class OperationGraph {
         byName.computeIfAbsent(operation.name(), name -> new ArrayList<>()).add(declared);
     }
 
-    /** Null if there are no operations. */
+    /** Returns the location of the first operation, or null if there are none. */
     @Nullable
     String firstPlace() {
         return all.isEmpty() ? null : all.get(0).place();
@@ -54,27 +54,22 @@ final class OperationGraph {
     private @Nullable String objection(Declaration operation, String first) {
         List<Declared> named = byName.get(first);
         if (named == null) {
-            return "dependsOn = \"" + first + "\" is not the name of an annotated operation; known are "
-                    + String.join(", ", byName.keySet())
-                    + ". For the id of another operation write a SpEL expression over the arguments.";
+            return "dependsOn = \"" + first + "\" is not the name of an annotated operation; known operations: " + String.join(", ", byName.keySet()) + ". To refer to the id of another operation, write a SpEL expression over the arguments.";
         }
         if (operation.hasId()
                 && named.stream().anyMatch(each -> each.operation().hasId())) {
             return null;
         }
-        return "dependsOn = \"" + first + "\" stands for the operation of that name with the same id, but "
-                + (operation.hasId() ? "that one has none" : "this one has none")
-                + ". Give both an id, such as id = \"#order.id\".";
+        return "dependsOn = \"" + first + "\" refers to the operation with that name and the same id, but " + (operation.hasId() ? "that operation has no id" : "this operation has no id") + ". Give both an id, such as id = \"#order.id\".";
     }
 
-    /** Depth first. Names are few, so the stack is deep enough. */
+    /** Searches depth-first. There are few names, so the recursion cannot overflow the stack. */
     private void search(String name, List<String> path, Set<String> done, List<String> problems) {
         List<Declared> named = byName.get(name);
         int start = path.indexOf(name);
         if (start >= 0 && named != null) {
             String circle = String.join(" -> ", path.subList(start, path.size())) + " -> " + name;
-            problems.add(named.get(0).place() + ": the operation depends on itself: " + circle
-                    + ". Take one of these out of dependsOn.");
+            problems.add(named.get(0).place() + ": the operation depends on itself: " + circle + ". Remove one of these from dependsOn.");
             return;
         }
         if (named == null || done.contains(name)) {
