@@ -17,15 +17,15 @@ import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * A method with {@code @AtomicOperation}.
+ * A method annotated with {@code @AtomicOperation}.
  *
- * @param method of the target class
- * @param id the second part of the id; null if the executor makes the id
- * @param firstById expressions for ids of operations that come first
- * @param rollback null if the operation is not undone
+ * @param method the method of the target class
+ * @param id the expression for the second part of the id, or null if the executor generates the id
+ * @param firstById expressions for the ids of the operations that this one depends on
+ * @param rollback the rollback method, or null if there is none
  * @param durable null if the operation is not durable
- * @param options those of the annotation, and the defaults of the executor; looked up at the first call
- * @param executor looked up at the first call
+ * @param options the annotation's options merged with the executor's defaults; resolved on the first call
+ * @param executor the executor; resolved on the first call
  */
 record OperationMethod(
         Method method,
@@ -40,7 +40,7 @@ record OperationMethod(
         @Nullable LockedMethod lock,
         Supplier<AtomicOperationExecutor> executor) {
 
-    /** Between the name of an operation and the value of its expression, in its id. */
+    /** Separates the operation name from the expression value in an operation id. */
     static final String SEPARATOR = ":";
 
     String name() {
@@ -48,9 +48,9 @@ record OperationMethod(
     }
 
     /**
-     * Adds everything that the annotations say about this call.
+     * Applies the settings of the annotations to the operation for this call.
      *
-     * @param inContext adds the context of the caller to a publisher that the rollback returns
+     * @param inContext adds the caller's context to a publisher returned by the rollback
      */
     <T extends @Nullable Object> Operation<T> describe(
             Operation<T> bare, ProxyMethodInvocation call, UnaryOperator<Object> inContext) {
@@ -75,7 +75,7 @@ record OperationMethod(
         return operation;
     }
 
-    /** Whether it never waits when it runs within the turn of another operation. */
+    /** Whether the operation starts without waiting when it is nested in another operation. */
     boolean beginsAtOnce() {
         return key == null
                 && lock == null
@@ -97,7 +97,10 @@ record OperationMethod(
         return all;
     }
 
-    /** Only the declaration may be used if {@code attributes} has problems afterwards. */
+    /**
+     * Reads the annotation. If this adds problems to {@code attributes}, only the declaration of the result may be
+     * used.
+     */
     static OperationMethod read(
             AtomicOperation annotation,
             AnnotationAttributes attributes,
@@ -112,8 +115,7 @@ record OperationMethod(
         CallExpression key = CallExpression.read("key", owner, annotation.key(), attributes);
         boolean hasId = !annotation.id().isBlank();
         if (hasId && name.contains(SEPARATOR)) {
-            problems.add("the name \"" + name + "\" has a colon, which separates the name from the value in an id."
-                    + " Take it out of the name, or do without id.");
+            problems.add("the name \"" + name + "\" must not contain a colon, which separates the name from the value in an id." + " Remove the colon, or remove the id attribute.");
         }
         List<String> firstByName = new ArrayList<>();
         List<CallExpression> firstById = new ArrayList<>();
@@ -128,7 +130,7 @@ record OperationMethod(
             if (!first.isBlank()) {
                 firstByName.add(first);
             } else if (problems.size() == before) {
-                problems.add("dependsOn has a blank entry. Take it out.");
+                problems.add("dependsOn has a blank entry. Remove it.");
             }
         }
         RollbackMethod rollback = annotation.rollback().isEmpty()
@@ -157,24 +159,25 @@ record OperationMethod(
         if (!attributes.problems().isEmpty()) {
             return annotation.name();
         }
-        // Refuses a name that no operation may have
+        // Validates the operation name
         attributes.create("", () -> Operation.of(name, context -> name));
         return name;
     }
 
     private static void checkFlux(OperationOptions options, List<String> problems) {
         if (options.retries() > 0) {
-            problems.add("retries: a Flux or Flow is not tried again, as values of it have been passed on by then."
-                    + " Take retries out, or put Flux.retry where it is harmless.");
+            problems.add("retries: a Flux or Flow cannot be retried, because it may already have emitted values." + " Remove retries, or use Flux.retry where it is safe.");
         }
         if (options.whenDuplicate() == WhenDuplicate.JOIN) {
             problems.add(
-                    "whenDuplicate: a Flux or Flow cannot be joined, as it has already emitted values. Use REJECT or"
-                            + " REPLACE, or return a Mono.");
+                    "whenDuplicate: a Flux or Flow cannot be joined, because it has already emitted" + " values. Use REJECT or REPLACE, or return a Mono.");
         }
     }
 
-    /** The defaults of the executor do not make a Flux retry or join either: emitted values cannot be taken back. */
+    /**
+     * Disables retries and joining for a Flux even if the executor's defaults enable them, because emitted values
+     * cannot be retracted.
+     */
     private static OperationOptions onceOnly(OperationOptions options) {
         OperationOptions once = options.withRetries(0, options.retryBackoff());
         return once.whenDuplicate() == WhenDuplicate.JOIN ? once.withWhenDuplicate(WhenDuplicate.REJECT) : once;

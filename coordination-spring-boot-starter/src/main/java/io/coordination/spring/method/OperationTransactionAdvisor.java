@@ -14,14 +14,15 @@ import org.springframework.aop.support.StaticMethodMatcherPointcut;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 
 /**
- * Writes the success of a durable operation in the transaction of its method. Unlike {@link AnnotatedMethodAdvisor}, it runs within that transaction.
- * It has the same order as Spring's advisor for transactions, so its bean must be defined after that one.
+ * Records the success of a durable operation in the method's transaction. Unlike {@link AnnotatedMethodAdvisor}, it
+ * runs inside that transaction. It has the same order as Spring's transaction advisor, so its bean must be defined
+ * after that advisor's bean.
  */
 public final class OperationTransactionAdvisor extends AbstractPointcutAdvisor {
 
     private static final long serialVersionUID = 1L;
 
-    /** Shared, because Spring reuses the class of a proxy only if the pointcuts are equal. */
+    /** Shared, because Spring reuses a proxy class only if the pointcuts are equal. */
     private static final Pointcut POINTCUT = new TransactionalOperations();
 
     private final transient MethodInterceptor advice;
@@ -47,7 +48,10 @@ public final class OperationTransactionAdvisor extends AbstractPointcutAdvisor {
         return advice;
     }
 
-    /** An operation that is not durable itself writes the verdict on the durable ones within it. */
+    /**
+     * Also matches non-durable transactional operations, which record the outcome of the durable operations nested in
+     * them.
+     */
     private static final class TransactionalOperations extends StaticMethodMatcherPointcut {
 
         TransactionalOperations() {

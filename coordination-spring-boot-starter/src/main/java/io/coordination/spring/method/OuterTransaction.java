@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 import reactor.util.context.ContextView;
 
-/** The part of one locked call in the reactive transaction of its subscriber. Without such a transaction it does nothing. */
+/**
+ * Represents a locked call's participation in the subscriber's reactive transaction. Does nothing if there is no such
+ * transaction.
+ */
 final class OuterTransaction {
 
     private static final boolean HAS_TRANSACTIONS = ClassUtils.isPresent(
@@ -25,19 +28,25 @@ final class OuterTransaction {
         this.kept = HAS_TRANSACTIONS ? KeptLeases.of(context) : null;
     }
 
-    /** Waits for earlier calls of the transaction on the same resources. Completes with the leases that this call may re-enter, and never fails. */
+    /**
+     * Waits for the transaction's earlier calls on the same resources. Completes with the leases that this call may
+     * re-enter, and never fails.
+     */
     CompletableFuture<Map<Resource, Lease>> enter(Supplier<LockSet> wanted) {
         return kept == null ? CompletableFuture.completedFuture(enclosing) : kept.enter(wanted.get(), enclosing, end);
     }
 
-    /** Has the transaction check the lease before its commit, and keep the lock until it has completed. */
+    /** Makes the transaction check the lease before it commits and hold the lock until it completes. */
     void keep(Lease lease) {
         if (kept != null) {
             kept.keep(lease);
         }
     }
 
-    /** Lets the next call of the transaction in. Call it before the subscriber learns of the end, as its next call may not be willing to wait. */
+    /**
+     * Admits the transaction's next call. Must be called before the subscriber is notified of completion, because its
+     * next call may be configured not to wait.
+     */
     void leave() {
         end.complete(null);
     }

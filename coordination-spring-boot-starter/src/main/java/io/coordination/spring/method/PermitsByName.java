@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Finds methods that use one lock name with different numbers of permits. The larger number would break the limit of the other method. */
+/**
+ * Detects methods that use the same lock name with different numbers of permits. The larger number would violate the
+ * other method's limit.
+ */
 final class PermitsByName {
     private record Use(String place, int permits) {}
 

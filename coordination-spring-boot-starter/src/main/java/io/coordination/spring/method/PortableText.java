@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 
-/** Texts for values whose {@code toString} differs between machines, or between equal numbers. */
+/** Provides stable string forms for values whose {@code toString} differs between machines or between equal numbers. */
 final class PortableText {
 
     private static final ClassValue<List<Field>> COMPONENTS = new ClassValue<>() {
@@ -47,7 +47,10 @@ final class PortableText {
         this.numbers = numbers;
     }
 
-    /** Null if {@code toString} can stay. Moments are written in UTC, and numbers as {@link NumberText} says. */
+    /**
+     * Returns null if {@code toString} is already stable. Points in time are formatted in UTC, and numbers as defined
+     * by {@link NumberText}.
+     */
     static @Nullable String of(@Nullable Object value) {
         return WITH_NUMBERS.text(value);
     }
@@ -61,7 +64,7 @@ final class PortableText {
             return numbers.apply(number);
         }
         if (value instanceof Date date) {
-            // These two have no time zone
+            // java.sql.Date and java.sql.Time have no time zone
             return date instanceof java.sql.Date || date instanceof java.sql.Time
                     ? null
                     : date.toInstant().toString();
@@ -84,7 +87,7 @@ final class PortableText {
         return value instanceof Record ? ofRecord(value) : null;
     }
 
-    /** Null if the texts of all components can stay, or if the record overrides {@code toString}. */
+    /** Returns null if all components are already stable, or if the record overrides {@code toString}. */
     private @Nullable String ofRecord(Object value) {
         String name = value.getClass().getSimpleName();
         StringJoiner generated = new StringJoiner(", ", name + "[", "]");
@@ -100,10 +103,10 @@ final class PortableText {
                 : null;
     }
 
-    /** Writes a component of a record as {@code toString} does, with the texts of this class for the values in it. */
+    /** Formats a record component like {@code toString}, but uses the stable form for the values it contains. */
     private String ofPart(@Nullable Object part) {
         if (part instanceof Set<?> set && !(part instanceof SortedSet)) {
-            // Each JVM has the elements of Set.of(...) in an order of its own
+            // The iteration order of Set.of(...) differs between JVMs
             return set.stream().map(this::ofPart).sorted().toList().toString();
         }
         String plain = String.valueOf(part);

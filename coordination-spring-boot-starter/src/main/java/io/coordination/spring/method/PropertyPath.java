@@ -20,28 +20,28 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * Follows the properties of an argument by their declared types. It does not object where a value may be of a subtype with more properties: that would stop an
- * application that works.
+ * Follows the properties of an argument through their declared types. No problem is reported if a value could be a
+ * subtype with more properties, because that would prevent a working application from starting.
  */
 final class PropertyPath {
 
     /**
      * A member that is read by reflection.
      *
-     * @param owner the type on which it is looked up; it may inherit the member
+     * @param owner the type on which the member is looked up, which may inherit it
      */
     record Read(Class<?> owner, Member member) {}
 
     private final List<Read> reads;
     private ResolvableType type;
 
-    /** @param reads is added to with each step */
+    /** @param reads collects the member read by each step */
     PropertyPath(ResolvableType start, List<Read> reads) {
         this.type = start;
         this.reads = reads;
     }
 
-    /** Goes one step on. Returns what is missing there, or null. */
+    /** Advances by one step. Returns a description of the missing member, or null if there is no problem. */
     @Nullable
     String follow(SpelNode step) {
         Class<?> owner = type.resolve();

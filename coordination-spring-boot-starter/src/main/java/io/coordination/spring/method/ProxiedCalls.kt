@@ -11,8 +11,8 @@ import reactor.core.Disposable
 import reactor.util.context.Context
 
 /**
- * Runs work with the elements of this context. Returns when the calls of other beans that the work has cancelled have
- * ended too.
+ * Runs work with the elements of this context. Before returning, waits until the calls to other beans that the work
+ * canceled have completed.
  */
 internal suspend fun <T> Context.withElements(work: suspend (CoroutineContext) -> T): T {
     val calls = ProxiedCalls()
@@ -24,8 +24,8 @@ internal suspend fun <T> Context.withElements(work: suspend (CoroutineContext) -
 }
 
 /**
- * Spring runs each suspending function behind a proxy in the coroutine of a Mono. It inherits all elements but the
- * parent, so nothing waits for it.
+ * Spring runs each proxied suspending function in the coroutine of a Mono. That coroutine inherits all context elements
+ * except the parent job, so nothing else waits for it.
  */
 private class ProxiedCalls : AbstractCoroutineContextElement(Key), ThreadContextElement<Unit> {
 

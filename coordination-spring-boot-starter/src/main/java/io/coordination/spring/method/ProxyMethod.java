@@ -11,22 +11,22 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.util.ClassUtils;
 
-/** Calls methods of beans by way of their proxies. */
+/** Invokes bean methods through their proxies. */
 final class ProxyMethod {
 
     private ProxyMethod() {}
 
     /**
-     * Whether a class was generated at run time to implement interfaces: the proxy of a client, or a lambda. Only its interfaces have annotations, and names that
-     * are the same in all instances.
+     * Whether a class was generated at runtime to implement interfaces, such as a client proxy or a lambda. Only its
+     * interfaces have annotations and names that are the same on all instances.
      */
     static boolean isForInterfaces(Class<?> type) {
         return Proxy.isProxyClass(type) || ClassUtils.isLambdaClass(type);
     }
 
     /**
-     * The method by which to call {@code method} through a proxy; null if the proxy does not pass it on. A method that a generated subclass does not override would
-     * run on the proxy itself, which has no state.
+     * Returns the method to use for invoking {@code method} through a proxy, or null if the proxy does not delegate it.
+     * A method that a generated subclass does not override would run on the proxy itself, which has no state.
      */
     static @Nullable Method of(Object proxy, Method method) {
         if (!Proxy.isProxyClass(proxy.getClass())) {
@@ -40,9 +40,10 @@ final class ProxyMethod {
     }
 
     /**
-     * The method of an interface that this method implements, also if only the interface is generic; null if there is none.
+     * Returns the interface method that the given method implements, even if only the interface is generic, or null if
+     * there is none.
      *
-     * @param target the class, which has the method or inherits it
+     * @param target the class that declares or inherits the method
      */
     static @Nullable Method ofInterfaces(Collection<Class<?>> interfaces, Method method, Class<?> target) {
         return interfaces.stream()
@@ -54,7 +55,7 @@ final class ProxyMethod {
                 .orElse(null);
     }
 
-    /** The object behind all proxies. */
+    /** Returns the object behind all proxies. */
     static @Nullable Object innermost(@Nullable Object target) {
         Object inner = target == null ? null : AopProxyUtils.getSingletonTarget(target);
         return inner == null ? target : innermost(inner);

@@ -12,7 +12,10 @@ final class Publishers {
 
     private Publishers() {}
 
-    /** Calls the method. An invocation can proceed only once, and there may be many subscriptions: so it proceeds with a clone. */
+    /**
+     * Invokes the method. Proceeds with a clone, because an invocation can proceed only once and there may be many
+     * subscriptions.
+     */
     @SuppressWarnings("unchecked")
     static Publisher<Object> ofCall(ProxyMethodInvocation call) {
         try {
@@ -27,7 +30,10 @@ final class Publishers {
         }
     }
 
-    /** Subscribes to a publisher, and returns a stage for its end. Returns any other value as it is. */
+    /**
+     * Subscribes to a publisher and returns a stage that completes when it terminates. Returns any other value
+     * unchanged.
+     */
     static Object toStage(Object returned) {
         return returned instanceof Publisher<?> publisher ? Mono.when(publisher).toFuture() : returned;
     }
@@ -40,7 +46,7 @@ final class Publishers {
         return Publisher.class.isAssignableFrom(type) || isAdaptable(type);
     }
 
-    // The registry loads most of Reactor, so types of the JDK are recognized without it
+    // The registry loads most of Reactor, so JDK types are checked without it
     private static boolean isAdaptable(Class<?> type) {
         if (type.isPrimitive() || type.isArray()) {
             return false;

@@ -21,9 +21,9 @@ import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
 /**
- * Lets no R2DBC transaction commit under a lost lease. The leases are in the Reactor context, which a transaction manager shows to none of its listeners, but to
- * its connection factory. So each manager gets a factory whose connections check the leases in their commit. That covers every way to begin a transaction, and
- * no bean is replaced.
+ * Prevents R2DBC transactions from committing under a lost lease. The leases are in the Reactor context, which a
+ * transaction manager exposes to its connection factory but not to its listeners. Each manager therefore gets a factory
+ * whose connections check the leases on commit. This covers every way of starting a transaction, and replaces no beans.
  */
 final class R2dbcCommitCheck implements BeanPostProcessor {
 
@@ -38,7 +38,10 @@ final class R2dbcCommitCheck implements BeanPostProcessor {
         return bean;
     }
 
-    /** As an {@link InfrastructureProxy}, it binds the connection of a transaction to the original factory, where the application looks for it. */
+    /**
+     * Implements {@link InfrastructureProxy} so that a transaction's connection is bound to the original factory, where
+     * the application looks it up.
+     */
     private static final class CheckingFactory extends DelegatingConnectionFactory implements InfrastructureProxy {
 
         CheckingFactory(ConnectionFactory target) {
@@ -100,7 +103,10 @@ final class R2dbcCommitCheck implements BeanPostProcessor {
             return target instanceof Wrapped<?> wrapped ? wrapped.unwrap(type) : null;
         }
 
-        /** Holds handles of its own meanwhile. A cancellation closes those of the call at once, but cannot stop a commit. */
+        /**
+         * Holds separate lease handles during the commit. Cancellation closes the call's handles immediately, but
+         * cannot stop a commit.
+         */
         private Mono<Void> commit() {
             return Mono.using(
                     () -> new ArrayList<Lease>(),
@@ -111,16 +117,16 @@ final class R2dbcCommitCheck implements BeanPostProcessor {
                     handles -> handles.forEach(Lease::close));
         }
 
-        /** @throws LeaseLostException which makes the manager roll back */
+        /** @throws LeaseLostException if the lease was lost, which causes the manager to roll back */
         private void hold(Lease lease, List<Lease> handles) {
             try {
                 handles.add(lease.reenter());
             } catch (IllegalStateException released) {
-                // Otherwise the method has released it, or has started a transaction that is meant to outlive it
+                // Unless the call was canceled, the method released the lease itself or started a transaction that is
+                // meant to outlive it
                 if (LeaseContext.isCancelled(context)) {
                     throw new CancellationException(
-                            "The transaction is rolled back, as its call was cancelled and has released the lock "
-                                    + lease.resource() + ".");
+                            "The transaction is rolled back because its call was cancelled and" + " released the lock " + lease.resource() + ".");
                 }
             }
         }

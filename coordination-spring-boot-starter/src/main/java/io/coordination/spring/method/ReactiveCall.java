@@ -10,7 +10,7 @@ import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
-/** Runs a method that returns a Mono or Flux: each subscription has a lease of its own. Never blocks. */
+/** Runs a method that returns a Mono or Flux, with a separate lease for each subscription. Never blocks. */
 record ReactiveCall(LockedMethod method) implements MethodCall {
 
     @Override
@@ -39,10 +39,10 @@ record ReactiveCall(LockedMethod method) implements MethodCall {
     private Flux<Object> body(ProxyMethodInvocation call, Lease lease, Context inside) {
         Flux<Object> body = Flux.from(Publishers.ofCall(call));
         if (method.endsWhenLost()) {
-            // Completes instead of failing: takeUntilOther cancels the body only then
+            // Complete instead of failing, because takeUntilOther cancels the body only on completion
             body = body.takeUntilOther(Mono.create(sink -> lease.onLost(loss -> sink.success())));
         }
-        // Checked before the release: Reactor wraps failures of a clean-up
+        // Check before the release, because Reactor wraps failures during cleanup
         return body.doOnComplete(() -> LostLease.throwIfLost(lease))
                 .doOnError(failure -> noteLoss(lease, failure))
                 .doOnCancel(() -> LeaseContext.cancel(inside))

@@ -13,7 +13,10 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** Runs a job that returns a Mono or Flux. A subscription of the scheduler has its call in the context, and claims the tick before it takes the lock. */
+/**
+ * Runs a job that returns a Mono or Flux. A subscription made by the scheduler carries the scheduled call in its
+ * context, and claims the tick before it acquires the lock.
+ */
 record ReactiveJob(JobMethod job, MethodCall inner) implements MethodCall {
 
     @Override
@@ -28,7 +31,7 @@ record ReactiveJob(JobMethod job, MethodCall inner) implements MethodCall {
         return job.locked().result() == ReturnType.MONO ? values.singleOrEmpty() : values;
     }
 
-    /** The attempt finishes before outer advice learns of its end, and may retry it. */
+    /** Finishes the attempt before outer advice, which may retry it, is notified of termination. */
     private Flux<Object> attempt(ScheduledCall call, Flux<Object> locked) {
         AtomicBoolean hasFinished = new AtomicBoolean();
         Consumer<@Nullable Throwable> finish = failure -> {

@@ -10,18 +10,21 @@ import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
-/** The kind of result of an annotated method. It decides how long the lock is held, and what a skipped call returns. */
+/**
+ * The kind of result that an annotated method returns. It determines how long the lock is held and what a skipped call
+ * returns.
+ */
 enum ReturnType {
-    /** Any other value: a skipped call has nothing to return. */
+    /** Any other value. A skipped call has nothing to return. */
     VALUE,
-    /** Also a Kotlin type that may be null. */
+    /** No value, or a nullable Kotlin type. */
     NOTHING,
     OPTIONAL,
     STAGE,
     STAGE_OF_NOTHING,
     STAGE_OF_OPTIONAL,
     MONO,
-    /** Also a Kotlin Flow. */
+    /** A Flux or a Kotlin Flow. */
     FLUX;
 
     static final boolean REACTIVE =
@@ -68,7 +71,7 @@ enum ReturnType {
         return this != VALUE && this != STAGE;
     }
 
-    /** The result of a skipped call. A Mono or Flux is skipped at its subscription. */
+    /** Returns the result of a skipped call. A Mono or Flux is skipped on subscription. */
     @Nullable
     Object skipped() {
         return switch (this) {
@@ -79,7 +82,7 @@ enum ReturnType {
         };
     }
 
-    /** Why the result does not tell when the work of the method ends; null if it does. */
+    /** Returns the reason why the method's completion cannot be tracked through its result, or null if it can. */
     static @Nullable String objectionTo(Method method) {
         Class<?> type = Signatures.returnType(method);
         if (Signatures.isCoroutine(method)) {
@@ -89,12 +92,10 @@ enum ReturnType {
             return null;
         }
         if (Future.class.isAssignableFrom(type) || CompletionStage.class.isAssignableFrom(type)) {
-            return "it returns " + type.getSimpleName()
-                    + ", whose completion cannot be followed. Return CompletableFuture or CompletionStage";
+            return "it returns " + type.getSimpleName() + ", whose completion cannot be tracked. Return CompletableFuture or CompletionStage";
         }
         if (REACTIVE && Publishers.isOtherThanMonoOrFlux(type)) {
-            return "it returns " + type.getSimpleName()
-                    + ", whose subscriptions cannot be followed. Return Mono or Flux";
+            return "it returns " + type.getSimpleName() + ", whose subscriptions cannot be tracked. Return Mono or Flux";
         }
         return null;
     }
@@ -107,8 +108,7 @@ enum ReturnType {
         return Future.class.isAssignableFrom(type)
                         || CompletionStage.class.isAssignableFrom(type)
                         || Publishers.isReactive(type)
-                ? "it suspends and returns " + type.getSimpleName()
-                        + ", whose work goes on after the function has returned. Await it in the function"
+                ? "it suspends and returns " + type.getSimpleName() + ", whose work continues after the function has returned. Await it in the function"
                 : null;
     }
 }

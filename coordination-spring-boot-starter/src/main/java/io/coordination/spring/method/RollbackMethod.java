@@ -22,13 +22,13 @@ import org.springframework.util.ReflectionUtils;
 /**
  * The method that undoes an annotated operation.
  *
- * @param method of the target class or a superclass
- * @param arguments how many arguments of the operation it takes: all, or none
- * @param takesCause whether a parameter after these is the cause, and not the {@link RollbackContext}
+ * @param method a method of the target class or a superclass
+ * @param arguments the number of operation arguments it takes, either all or none
+ * @param takesCause whether the parameter after those arguments is the cause rather than the {@link RollbackContext}
  */
 record RollbackMethod(Method method, int arguments, boolean takesCause) {
 
-    /** The bean on which a rollback is called, with its proxy and without. */
+    /** The bean on which a rollback is called, as both proxy and target. */
     record Receiver(Object proxy, @Nullable Object target) {
 
         static Receiver of(ProxyMethodInvocation operation) {
@@ -71,10 +71,10 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
                 : ProxyMethod.call(target, callable, given);
     }
 
-    /** Finds the method that undoes an operation, by its name. */
+    /** Finds an operation's rollback method by name. */
     record Finder(String name, Method operation, Class<?> targetClass) {
 
-        /** Null unless exactly one method fits, which is added to {@code problems}. */
+        /** Returns the only matching method. Otherwise, adds a problem to {@code problems} and returns null. */
         @Nullable
         RollbackMethod find(List<String> problems) {
             List<Method> named = named();
@@ -92,25 +92,23 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
 
         private @Nullable String objection(List<Method> named, List<RollbackMethod> fitting) {
             if (named.isEmpty()) {
-                return "is not there: " + ClassUtils.getUserClass(targetClass).getSimpleName()
-                        + " has no other method of that name. Add one that takes " + whatFits() + ".";
+                return "was not found: " + ClassUtils.getUserClass(targetClass).getSimpleName() + " has no other method of that name. Add one that takes " + whatFits() + ".";
             }
             if (fitting.isEmpty()) {
-                return "does not fit: " + inWords(named.stream()) + ". It may take " + whatFits() + ".";
+                return "has incompatible parameters: " + inWords(named.stream()) + ". It may take " + whatFits() + ".";
             }
             if (fitting.size() > 1) {
-                return "is ambiguous: " + inWords(fitting.stream().map(RollbackMethod::method))
-                        + " all fit. Give the one that is meant a name of its own.";
+                return "is ambiguous: " + inWords(fitting.stream().map(RollbackMethod::method)) + " all match. Give the intended method a unique name.";
             }
             Method method = fitting.get(0).method();
             if (Modifier.isStatic(method.getModifiers())) {
                 return "is static. Make it an instance method.";
             }
             String unfollowed = ReturnType.objectionTo(method);
-            return unfollowed == null ? null : "has an end that cannot be seen: " + unfollowed + ", or nothing.";
+            return unfollowed == null ? null : "has an unsupported return type: " + unfollowed + ", or nothing.";
         }
 
-        /** All methods of this name, also inherited ones, without the operation itself. */
+        /** Returns all methods with this name, including inherited ones, except the operation itself. */
         List<Method> named() {
             return Arrays.stream(ReflectionUtils.getUniqueDeclaredMethods(ClassUtils.getUserClass(targetClass)))
                     .filter(method -> Signatures.hasName(method, name))
@@ -128,7 +126,7 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
             return types;
         }
 
-        /** Null if the parameters of the method do not fit. */
+        /** Returns null if the method's parameters do not match. */
         private @Nullable RollbackMethod fit(Method method) {
             List<Class<?>> types = parameters(method);
             int count = Signatures.parameterCount(operation);

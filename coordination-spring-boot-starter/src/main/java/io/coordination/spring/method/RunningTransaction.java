@@ -10,13 +10,16 @@ interface RunningTransaction {
     RunningTransaction NONE = lease -> false;
 
     /**
-     * Takes the lease over: checks it before the commit, and releases it after the transaction has completed.
+     * Takes ownership of the lease: checks it before the commit, and releases it after the transaction completes.
      *
      * @return false if there is no transaction
      */
     boolean keeps(Lease lease);
 
-    /** Keeps a second handle on the same grant, if there is a transaction: the lock is free when both handles are closed. */
+    /**
+     * If there is a transaction, gives it a second handle on the same grant. The lock is released when both handles are
+     * closed.
+     */
     default void keepsToo(Lease lease) {
         Lease second = lease.reenter();
         if (!keeps(second)) {

@@ -13,12 +13,15 @@ import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
-/** Methods as their source declares them. A suspending Kotlin function has a further parameter in its class file, which also has its return type. */
+/**
+ * Describes methods as they are declared in source code. In bytecode, a suspending Kotlin function has an additional
+ * parameter, which also carries its return type.
+ */
 final class Signatures {
 
     private static final String FLOW = "kotlinx.coroutines.flow.Flow";
 
-    /** Spring needs both to call a suspending function. */
+    /** Spring needs both libraries to call a suspending function. */
     private static final boolean HAS_COROUTINES = Stream.of(
                     "kotlinx.coroutines.reactor.MonoKt", "kotlin.reflect.full.KCallables")
             .allMatch(name -> ClassUtils.isPresent(name, Signatures.class.getClassLoader()));
@@ -29,7 +32,7 @@ final class Signatures {
         return KotlinDetector.isSuspendingFunction(method);
     }
 
-    /** Whether the work of the method is done by a coroutine. */
+    /** Whether the method's work runs in a coroutine. */
     static boolean isCoroutine(Method method) {
         return isSuspending(method) || isFlow(method.getReturnType());
     }
@@ -38,7 +41,7 @@ final class Signatures {
         return type.getName().equals(FLOW);
     }
 
-    /** Why coroutines cannot run here; null if they can. */
+    /** Returns the reason why coroutines are not supported, or null if they are. */
     static @Nullable String objectionToCoroutines() {
         return HAS_COROUTINES
                 ? null
@@ -76,7 +79,7 @@ final class Signatures {
         return KotlinDetector.isKotlinType(method.getDeclaringClass()) && new MethodParameter(method, -1).isOptional();
     }
 
-    /** Kotlin appends a suffix to the name of a function that is internal, or has value classes in its signature. */
+    /** Kotlin appends a suffix to the name of a function that is internal or has value classes in its signature. */
     static boolean hasName(Method method, String name) {
         String compiled = method.getName();
         return compiled.equals(name)

@@ -3,15 +3,21 @@ package io.coordination.spring.method;
 import io.coordination.causal.Subscriber;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the methods with {@code @CausalListener} as subscribers: once each, at start-up, on the thread that starts the application, if no annotation is wrong. */
+/**
+ * Registers {@code @CausalListener} methods as subscribers. Each method is registered once, on the application's
+ * startup thread, provided that all annotations are valid.
+ */
 @FunctionalInterface
 public interface SubscriberRegistry {
 
-    /** Passes messages to a subscriber from now on. */
+    /** Starts delivering messages to a subscriber. */
     void add(Subscriber<?> subscriber);
 
-    /** {@return why no listener of a topic can run once for the application, and what to do; null if one can} */
+    /**
+     * {@return the reason why listeners of the topic cannot run once per application and the remedy, or null if they
+     * can}
+     */
     default @Nullable String objectionToOnce(String topic) {
-        return "oncePerApplication needs the starter's own registry of subscribers.";
+        return "oncePerApplication requires the starter's own subscriber registry.";
     }
 }

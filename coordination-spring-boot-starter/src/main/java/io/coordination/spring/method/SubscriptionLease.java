@@ -12,14 +12,17 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
-/** The lease of one subscription. A lease that is granted after the end of the subscription is released at once. */
+/** The lease of one subscription. A lease that is granted after the subscription has ended is released immediately. */
 final class SubscriptionLease {
 
     private @Nullable Lease granted;
     private boolean hasEnded;
     private volatile @Nullable OuterTransaction transaction;
 
-    /** Obtains the lease at subscription. Re-enters the resources that surrounding publishers hold, or that an outer transaction keeps. Such a transaction keeps this lease too. */
+    /**
+     * Acquires the lease on subscription. Re-enters the resources that enclosing publishers or an outer transaction
+     * hold. An outer transaction also retains this lease.
+     */
     Mono<Lease> acquire(LockSet wanted, DistributedLockManager locks, ContextView context) {
         OuterTransaction outer = new OuterTransaction(context);
         transaction = outer;
@@ -57,7 +60,7 @@ final class SubscriptionLease {
         return false;
     }
 
-    /** As {@link #end}, and completes when the store has released the lock, or has failed to. */
+    /** Same as {@link #end}, but completes when the store has released the lock or the release has failed. */
     Mono<Void> release() {
         return Mono.defer(() -> {
             Lease last = markEnded();

@@ -25,7 +25,7 @@ import reactor.core.scheduler.Schedulers;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
-/** Submits the operation of one subscription without blocking, within the surrounding operation if there is one. */
+/** Submits the operation for one subscription without blocking, nested in the enclosing operation if there is one. */
 final class SubscriptionTurn {
 
     /** The result for the subscriber; null if the call is skipped. */
@@ -39,7 +39,7 @@ final class SubscriptionTurn {
 
     private volatile boolean cancelled;
 
-    /** @param surroundings the context of the subscriber */
+    /** @param surroundings the subscriber's context */
     SubscriptionTurn(OperationMethod method, MethodInvocation invocation, ContextView surroundings) {
         this.method = method;
         this.call = new OperationCall(method, invocation);
@@ -47,13 +47,13 @@ final class SubscriptionTurn {
         this.transaction = new OuterTransaction(surroundings);
     }
 
-    /** Submits the operation. The sink gets its result, unless the body has given it a value before. */
+    /** Submits the operation. The sink receives its result, unless the body has already emitted a value to it. */
     void submit(MonoSink<Object> sink, AsyncOperationBody<@Nullable Object> body) {
         CompletableFuture<@Nullable Object> unused = result.whenComplete((value, failure) -> {
             if (failure == null) {
                 sink.success(value);
             } else if (!(cancelled && failure instanceof CancellationException)) {
-                // A subscriber that cancelled needs no error, and Reactor would log it
+                // A subscriber that has canceled needs no error, and Reactor would log it
                 sink.error(failure);
             }
         });
@@ -98,7 +98,7 @@ final class SubscriptionTurn {
             } else if (outer != null && method.beginsAtOnce()) {
                 startWithin(outer, held, operation);
             } else {
-                // It may wait, and block its thread
+                // Starting may wait and block the thread
                 Schedulers.boundedElastic().schedule(() -> startWithin(outer, held, operation));
             }
         } catch (RuntimeException refused) {
@@ -113,7 +113,10 @@ final class SubscriptionTurn {
                 submitted.thenAccept(handle -> handle.cancel("the subscription was cancelled"));
     }
 
-    /** Completes when the operation has succeeded, or its rollback is over. A cancelled operation has its result earlier. Never fails. */
+    /**
+     * Completes when the operation has succeeded or its rollback has finished. The result of a canceled operation is
+     * available earlier. Never fails.
+     */
     CompletableFuture<?> succeededOrUndone() {
         return result.thenApply(value -> true)
                 .exceptionallyCompose(failure ->
@@ -125,7 +128,10 @@ final class SubscriptionTurn {
         return Publishers.ofCall(call.invocation());
     }
 
-    /** The Reactor context of the method's publisher. An outer transaction keeps the lease from now on. */
+    /**
+     * Returns the Reactor context for the method's publisher. From this point on, an outer transaction retains the
+     * lease.
+     */
     Context within(Context context, OperationContext operation) {
         Context inside = context.put(OperationContext.class, operation);
         Lease lease = method.lock() == null ? null : operation.lease().orElse(null);
@@ -138,13 +144,13 @@ final class SubscriptionTurn {
         return locked;
     }
 
-    /** The failure with which cancelled work ends. */
+    /** Returns the exception with which canceled work terminates. */
     static Throwable cancellation(OperationContext operation) {
         Throwable cancellation = operation.cancellation();
         return cancellation == null ? new CancellationException("The subscription was cancelled.") : cancellation;
     }
 
-    /** The leases among these that are on the resources of this call. */
+    /** Returns the held leases that cover resources of this call. */
     private List<Lease> heldAround(Map<Resource, Lease> held) {
         LockedMethod lock = method.lock();
         return lock == null || held.isEmpty()
@@ -167,7 +173,10 @@ final class SubscriptionTurn {
         }
     }
 
-    /** Opens the frames of the surrounding leases meanwhile: so the operation re-enters, and does not wait for itself. */
+    /**
+     * Temporarily opens the frames of the enclosing leases, so that the operation re-enters them instead of waiting for
+     * itself.
+     */
     private OperationHandle<@Nullable Object> startUnder(
             List<Lease> held, @Nullable OperationContext outer, Operation<@Nullable Object> operation)
             throws InterruptedException {
@@ -195,7 +204,7 @@ final class SubscriptionTurn {
         } catch (CancellationException ending) {
             throw ending;
         } catch (IllegalStateException left) {
-            // The context outlived its turn, and gives no right any more
+            // The context has outlived its turn, so it no longer permits nesting
             return executor.submit(operation);
         }
     }

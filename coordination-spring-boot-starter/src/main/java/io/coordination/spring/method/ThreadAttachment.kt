@@ -12,14 +12,17 @@ import kotlinx.coroutines.currentCoroutineContext
 import kotlinx.coroutines.reactor.ReactorContext
 import reactor.util.context.Context
 
-/** A coroutine keeps its leases, operation and tick where a Mono does, so each sees those of the other. */
+/**
+ * A coroutine stores its leases, operation and tick in the Reactor context, so that coroutines and Monos see each
+ * other's values.
+ */
 internal suspend fun reactorContext(): Context = currentCoroutineContext()[ReactorContext]?.context ?: Context.empty()
 
 /** The elements for a coroutine that runs in this context. */
 internal fun Context.toElements(): CoroutineContext = ReactorContext(this) + ThreadAttachment(this)
 
 /**
- * Binds the leases, the operation and the tick to each thread while it runs the coroutine, for blocking code such as
+ * Binds the leases, the operation and the tick to whichever thread is running the coroutine, for blocking code such as
  * the fencing guard.
  */
 private class ThreadAttachment(context: Context) :
@@ -27,7 +30,7 @@ private class ThreadAttachment(context: Context) :
 
     companion object Key : CoroutineContext.Key<ThreadAttachment>
 
-    /** The innermost lease is the last one, so that it becomes the current one. */
+    /** The innermost lease comes last, so that it becomes the current lease. */
     private val leases = context.find<Lease>()?.let { LeaseContext.held(context).values - it + it }.orEmpty()
     private val operation = context.find<OperationContext>()
     private val call = context.find<ScheduledCall>()

@@ -23,7 +23,7 @@ final class ThreadBoundTransaction implements RunningTransaction {
         TransactionSynchronizationManager.registerSynchronization(
                 new Release(lease, frame, TransactionLeases.joinedBy(lease)));
         log.debug(
-                "The lock {} was taken inside the transaction {}: it is kept until that has completed",
+                "The lock {} was acquired inside the transaction {} and is held until that transaction" + " completes",
                 lease.resource(),
                 TransactionSynchronizationManager.getCurrentTransactionName());
         return true;

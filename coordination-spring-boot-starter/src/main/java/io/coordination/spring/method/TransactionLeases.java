@@ -6,7 +6,10 @@ import java.util.List;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** The leases that one transaction keeps. All are closed before it waits for the store, so that their releases share a call. */
+/**
+ * The leases that one transaction holds. All of them are closed before waiting for the store, so that their releases
+ * share one call.
+ */
 final class TransactionLeases implements TransactionSynchronization {
 
     private final List<Lease> leases = new ArrayList<>();
@@ -14,7 +17,7 @@ final class TransactionLeases implements TransactionSynchronization {
 
     private TransactionLeases() {}
 
-    /** Adds a lease to those of the calling thread's transaction. */
+    /** Adds a lease to the calling thread's transaction. */
     static TransactionLeases joinedBy(Lease lease) {
         TransactionLeases all =
                 (TransactionLeases) TransactionSynchronizationManager.getResource(TransactionLeases.class);
@@ -27,7 +30,7 @@ final class TransactionLeases implements TransactionSynchronization {
         return all;
     }
 
-    /** After the last one, waits until the store has released them, or has failed to. */
+    /** Closes a lease. After the last lease, waits until the store has released all of them or a release has failed. */
     void close(Lease lease) {
         lease.close();
         if (++closed == leases.size()) {
@@ -58,7 +61,9 @@ final class TransactionLeases implements TransactionSynchronization {
         suspend();
     }
 
-    /** A lock that is taken after the commit binds its leases after {@link #beforeCompletion}. */
+    /**
+     * Unbinds again, because a lock that is acquired after the commit binds its leases after {@link #beforeCompletion}.
+     */
     @Override
     public void afterCompletion(int status) {
         suspend();

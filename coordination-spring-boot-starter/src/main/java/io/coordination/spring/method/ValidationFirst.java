@@ -11,8 +11,8 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.validation.beanvalidation.MethodValidationInterceptor;
 
 /**
- * Validates the arguments of {@code @Validated} beans before the call waits for a lock. Spring adds its validation as the innermost advice. This post-processor has
- * no order, and so runs after the one that adds it.
+ * Validates the arguments of {@code @Validated} beans before the call waits for a lock. Spring adds validation as the
+ * innermost advice. This post-processor is unordered, so it runs after the post-processor that adds the validation.
  */
 final class ValidationFirst implements BeanPostProcessor {
 
@@ -35,7 +35,7 @@ final class ValidationFirst implements BeanPostProcessor {
                 && plain.getAdvice() instanceof MethodValidationInterceptor;
     }
 
-    /** -1 if there is none. */
+    /** Returns the index of the first matching advisor, or -1 if there is none. */
     private static int position(Predicate<Advisor> wanted, List<Advisor> advisors) {
         return IntStream.range(0, advisors.size())
                 .filter(i -> wanted.test(advisors.get(i)))

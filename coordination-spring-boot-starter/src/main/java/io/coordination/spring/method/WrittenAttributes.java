@@ -20,14 +20,15 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.ClassUtils;
 
 /**
- * Finds the attributes that the author of a method has written. Reflection cannot tell {@code concurrency = 1} from the default, and a
- * released default cannot become a marker for "not set". So this reads the class file.
+ * Finds the annotation attributes that are explicitly declared on a method. Reflection cannot distinguish
+ * {@code concurrency = 1} from the default, and a released default cannot be changed to a "not set" marker, so this
+ * class reads the class file.
  */
 final class WrittenAttributes extends ClassVisitor {
 
     private final Set<String> names = new HashSet<>();
 
-    /** Null for the annotations of the class itself. */
+    /** Null when reading the annotations of the class itself. */
     private final @Nullable Method method;
 
     private final String descriptor;
@@ -38,7 +39,10 @@ final class WrittenAttributes extends ClassVisitor {
         this.descriptor = Type.getDescriptor(annotation);
     }
 
-    /** Includes those of composed annotations. Empty if there are no class files, as in a native image. */
+    /**
+     * Includes the attributes declared by composed annotations. Returns an empty set if class files are unavailable, as
+     * in a native image.
+     */
     static Set<String> of(Method method, Class<? extends Annotation> type) {
         Set<String> names = new HashSet<>();
         MergedAnnotation<?> annotation =

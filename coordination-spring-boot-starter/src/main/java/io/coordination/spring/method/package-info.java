@@ -1,6 +1,7 @@
 /**
- * How {@link io.coordination.annotation.WithLock} and {@link io.coordination.annotation.AtomicOperation} work: the advice, its
- * transactions, and the checks at start-up; these and the calls of {@link io.coordination.annotation.CausalListener} too.
+ * The implementation of {@link io.coordination.annotation.WithLock} and
+ * {@link io.coordination.annotation.AtomicOperation}: advice, transaction integration and startup validation. Also
+ * validates and invokes {@link io.coordination.annotation.CausalListener} methods.
  */
 @NullMarked
 package io.coordination.spring.method;

@@ -21,8 +21,8 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * The gauges of the listeners of durable topics. A background thread reads the database, so a scrape reads only memory. Does nothing
- * without a durable topic.
+ * The gauges for listeners of durable topics. A background thread queries the database, so a scrape reads only from
+ * memory. Does nothing if there is no durable topic.
  */
 public final class BacklogMeters implements SmartLifecycle {
 
@@ -38,14 +38,14 @@ public final class BacklogMeters implements SmartLifecycle {
     private final Scheduler scheduler;
     private final Executor thread = Workers.onDemand("coordination-backlog-meters");
 
-    /** Guards {@link #gauges}: the query of an earlier start may still run. */
+    /** Guards {@link #gauges}, because a query from before a restart of this bean may still be running. */
     private final ReentrantLock updating = new ReentrantLock();
 
     private final Map<Name, List<Meter>> gauges = new HashMap<>();
     private volatile Reading latest = new Reading(Map.of(), 0);
     private volatile @Nullable Poller poller;
 
-    /** @param beans has the registry and the {@link DurableListeners} when the application starts */
+    /** @param beans provides the registry and the {@link DurableListeners} at application startup */
     public BacklogMeters(BeanFactory beans, TimeSource time, Scheduler scheduler) {
         this.beans = beans;
         this.time = time;
@@ -71,7 +71,7 @@ public final class BacklogMeters implements SmartLifecycle {
         return poller != null;
     }
 
-    /** The stored dead letters of all registered listeners, as last read. */
+    /** Returns the number of stored dead letters of all registered listeners, as of the last query. */
     long deadLetters() {
         return latest.figures.values().stream().mapToLong(Figures::deadLetters).sum();
     }
@@ -102,13 +102,16 @@ public final class BacklogMeters implements SmartLifecycle {
                 .with("topic", name.topic)
                 .with("listener", name.listener);
         return List.of(
-                meters.gauge("backlog", "Durable messages that wait for a listener", this, of(name, Figures::messages)),
-                meters.nanos("backlog.age", "Age of the oldest message that waits", this, of(name, Figures::ageNanos)),
+                meters.gauge("backlog", "Durable messages waiting for a listener", this, of(name, Figures::messages)),
+                meters.nanos("backlog.age", "Age of the oldest waiting message", this, of(name, Figures::ageNanos)),
                 meters.gauge(
                         "dead.letters.stored", "Dead letters in the database", this, of(name, Figures::deadLetters)));
     }
 
-    /** An instance that has lost the database must not contradict the other instances for long. */
+    /**
+     * Reports NaN for outdated readings, so that an instance that cannot reach the database does not contradict the
+     * other instances for long.
+     */
     private static ToDoubleFunction<BacklogMeters> of(Name name, ToDoubleFunction<Figures> value) {
         return meters -> {
             Reading reading = meters.latest;
@@ -118,7 +121,7 @@ public final class BacklogMeters implements SmartLifecycle {
         };
     }
 
-    /** Reads the backlogs again and again, from one start to the next stop. */
+    /** Polls the backlogs repeatedly from start until stop. */
     private final class Poller {
 
         private final DurableListeners listeners;
@@ -141,12 +144,12 @@ public final class BacklogMeters implements SmartLifecycle {
             } catch (RuntimeException failure) {
                 if (!hasWarned && poller == this) {
                     log.warn(
-                            "The meters of durable listeners are not updated until the database answers again: {}",
+                            "The meters of durable listeners will not be updated until the database is" + " available again: {}",
                             failure.toString());
                 }
                 hasWarned = true;
             }
-            // Every instance polls, so a slow query must leave the database time for other work
+            // Every instance polls, so back off after a slow query to leave the database time for other work
             long ended = time.nanos();
             long pause = Math.min(MAX_PAUSE, Math.max(MIN_PAUSE, PAUSE_PER_QUERY_TIME * (ended - began)));
             Scheduler.Scheduled unused = scheduler.at(ended + pause, () -> thread.execute(this::poll));

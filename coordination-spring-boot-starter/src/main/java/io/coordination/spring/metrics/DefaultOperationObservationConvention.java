@@ -4,8 +4,9 @@ import io.coordination.operation.OperationReport;
 import io.micrometer.common.KeyValues;
 
 /**
- * Names the observation {@code coordination.operation}, and its span {@code operation} with the name of the operation. Tags are {@code executor}, {@code name},
- * {@code priority} and, at the end, {@code outcome}; {@code operation.id} is an attribute of the span only.
+ * Names the observation {@code coordination.operation}, and its span {@code operation} followed by the operation name.
+ * The tags are {@code executor}, {@code name}, {@code priority} and, on completion, {@code outcome}.
+ * {@code operation.id} is added only to the span.
  */
 public class DefaultOperationObservationConvention implements OperationObservationConvention {
 

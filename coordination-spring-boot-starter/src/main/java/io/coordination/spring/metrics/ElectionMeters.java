@@ -10,12 +10,12 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The meters of elections, each by {@code group}. */
+/** The meters for elections, tagged with {@code group}. */
 public final class ElectionMeters implements ElectionObserver {
 
     private volatile @Nullable Meters meters;
 
-    /** Registers the meters. Elections before are not counted. */
+    /** Registers the meters. Earlier elections are not counted. */
     public void bindTo(MeterRegistry to, InstanceCoordinator coordinator) {
         Meters all = new Meters(to, "coordination.election.");
         meters = all;
@@ -24,7 +24,7 @@ public final class ElectionMeters implements ElectionObserver {
 
     private static void bind(Meters meters, InstanceCoordinator coordinator, String group) {
         meters.gauge("leader", "1 if this instance leads the group", coordinator, it -> it.isLeader(group) ? 1 : 0);
-        meters.gauge("term", "Rises with each leader", coordinator, it -> term(it.status(group)));
+        meters.gauge("term", "The current term, which increases with each leader", coordinator, it -> term(it.status(group)));
         meters.nanos(
                 "without.leader",
                 "How long the group has had no leader",
@@ -38,7 +38,7 @@ public final class ElectionMeters implements ElectionObserver {
         if (bound != null) {
             bound.with("group", group)
                     .with("outcome", Meters.dashed(outcome))
-                    .timer("held", "Elections that this instance held")
+                    .timer("held", "Elections held by this instance")
                     .record(took);
         }
     }

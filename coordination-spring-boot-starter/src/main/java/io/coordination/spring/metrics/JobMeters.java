@@ -12,7 +12,10 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 
-/** The meters of scheduled jobs, each by {@code name}. A scrape reads only memory. The gauges of a removed job are NaN until it comes back. */
+/**
+ * The meters for scheduled jobs, tagged with {@code name}. A scrape reads only from memory. The gauges of a removed job
+ * report NaN until it is added again.
+ */
 final class JobMeters {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.job");
@@ -27,12 +30,15 @@ final class JobMeters {
         this.meters = meters;
     }
 
-    /** The meters appear with each job, which is usually later. The listener keeps the source of the gauges from being collected. */
+    /**
+     * Registers the meters of each job when it is added, which is usually after this call. The listener keeps the
+     * gauges' source from being garbage collected.
+     */
     static void bind(ScheduledJobs jobs, MeterRegistry registry) {
         jobs.onJob(new JobMeters(jobs, new Meters(registry, "coordination.job."))::add);
     }
 
-    /** A failure of the registry must not keep the job from being scheduled. */
+    /** A registry failure must not prevent the job from being scheduled. */
     private void add(String job) {
         String label = names.of(job);
         try {
@@ -47,7 +53,7 @@ final class JobMeters {
     private void register(String label) {
         Meters ofJob = meters.with("name", label);
         ofJob.nanos(
-                "last.success", "The end of the last successful run, since 1970", this, it -> it.lastSuccess(label));
+                "last.success", "End of the last successful run, as time since the epoch", this, it -> it.lastSuccess(label));
         ofJob.gauge(
                 "failures",
                 "Runs that have failed or crashed since the last success",
@@ -55,7 +61,7 @@ final class JobMeters {
                 it -> it.largest(label, JobStatus::failures));
         ofJob.gauge(
                 "overdue",
-                "1 if a tick has had no run for more than a minute",
+                "1 if a tick has been due for more than a minute without a run",
                 this,
                 it -> it.largest(label, status -> status.overdue() ? 1 : 0));
     }

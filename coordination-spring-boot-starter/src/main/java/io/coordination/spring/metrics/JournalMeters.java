@@ -7,14 +7,14 @@ import java.util.function.ToDoubleFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The meters of durable operations. Recovery polls the database anyway, so a scrape reads only memory. */
+/** The meters for durable operations. Recovery already polls the database, so a scrape reads only from memory. */
 final class JournalMeters {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
 
     private JournalMeters() {}
 
-    /** The meters appear when the first operation is registered, which may be later. */
+    /** Registers the meters when the first operation is registered, which may be after this call. */
     static void bind(DurableOperations operations, MeterRegistry registry) {
         Meters meters = new Meters(registry, "coordination.operation.durable.");
         Object unused = operations
@@ -29,11 +29,11 @@ final class JournalMeters {
     private static void register(DurableOperations operations, Meters meters) {
         meters.gauge(
                 "open",
-                "Durable operations that run or wait for their rollback",
+                "Durable operations that are running or waiting for rollback",
                 operations,
                 current(JournalStatus::open));
         meters.gauge(
-                "stuck", "Durable operations that could not be undone yet", operations, current(JournalStatus::stuck));
+                "stuck", "Durable operations that could not be rolled back yet", operations, current(JournalStatus::stuck));
         meters.gauge(
                 "unknown",
                 "Stuck operations that an instance could not read",
@@ -41,12 +41,12 @@ final class JournalMeters {
                 current(JournalStatus::unknown));
         meters.counter(
                 "recovered",
-                "Operations that this instance has undone from the journal",
+                "Operations that this instance has rolled back from the journal",
                 operations,
                 it -> it.status().recovered());
         meters.counter(
                 "stored.results",
-                "Calls that got the result of an earlier one",
+                "Calls that returned the stored result of an earlier call",
                 operations,
                 it -> it.status().storedResults());
         meters.counter(
@@ -56,7 +56,10 @@ final class JournalMeters {
                 it -> it.status().refused());
     }
 
-    /** An instance that has lost the database must not contradict the other instances for long. */
+    /**
+     * Reports NaN for an outdated status, so that an instance that cannot reach the database does not contradict the
+     * other instances for long.
+     */
     private static ToDoubleFunction<DurableOperations> current(ToDoubleFunction<JournalStatus> value) {
         return operations -> {
             JournalStatus status = operations.status();

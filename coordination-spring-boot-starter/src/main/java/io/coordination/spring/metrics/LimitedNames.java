@@ -6,8 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the names in tags of meters to {@value #MOST}; all further names share one. So an application that makes names out of data does not fill its registry. Safe
- * for any thread.
+ * Limits the number of distinct names in meter tags to {@value #MOST}; all further names share one tag value. This
+ * keeps an application that derives names from data from flooding its registry. Thread-safe.
  */
 final class LimitedNames {
 
@@ -20,7 +20,7 @@ final class LimitedNames {
     private final Set<String> known = ConcurrentHashMap.newKeySet();
     private volatile boolean full;
 
-    /** @param kind what has these names, for the warning */
+    /** @param kind the kind of object that the names identify, used in the warning */
     LimitedNames(String kind) {
         this.kind = kind;
     }
@@ -46,8 +46,7 @@ final class LimitedNames {
             full = true;
         }
         log.warn(
-                "More than {} {} names are in use: the meters of \"{}\" and of all further names are under \"{}\"."
-                        + " Names are for kinds of things; what tells one thing of a kind from another is the key.",
+                "More than {} {} names are in use: the meters of \"{}\" and of all further names are" + " reported under \"{}\". Use the name for a category, and the key to identify an" + " individual item.",
                 MOST,
                 kind,
                 name,

@@ -18,23 +18,23 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The meters of locks, tagged with the name of the lock and never with a key. After 1000 names, all further ones share the name {@code (other)}. An event before
- * {@link #bindTo} is in the gauges, but not in timers and counters.
+ * The meters for locks, tagged with the lock name and never with a key. After 1000 names, all further locks share the
+ * name {@code (other)}. Events before {@link #bindTo} are reflected in the gauges, but not in timers and counters.
  */
 public final class LockMeters implements LockObserver, LockNameListener {
 
     private final MetersByName<OfName> byName = new MetersByName<>("lock", "name", OfName::new, OfName::registerIn);
 
     /**
-     * Registers the meters, those of names known by now and those to come.
+     * Registers the meters for all current and future names.
      *
-     * @throws IllegalStateException if they are in a registry already
+     * @throws IllegalStateException if the meters are already bound to a registry
      */
     public void bindTo(MeterRegistry target) {
         byName.bindTo(new Meters(target, "coordination.lock."));
     }
 
-    /** Registers the meters of a name at zero. */
+    /** Registers the meters for a name, with an initial value of zero. */
     @Override
     public void lockNamed(String name) {
         byName.of(name);
@@ -89,7 +89,7 @@ public final class LockMeters implements LockObserver, LockNameListener {
         increment(byName.of(loss.resource().name()).lost);
     }
 
-    /** Made once for each name, so that nothing is looked up while locks are taken. */
+    /** Created once per name, so that acquiring a lock requires no registry lookup. */
     private static final class OfName {
 
         private final AtomicInteger active = new AtomicInteger();
@@ -109,15 +109,15 @@ public final class LockMeters implements LockObserver, LockNameListener {
             busy = acquire(meters, "busy");
             cancelled = acquire(meters, "cancelled");
             failed = acquire(meters, "failed");
-            held = meters.timer("held", "For how long leases were held");
+            held = meters.timer("held", "How long leases were held");
             contended = meters.counter("contended", "Acquisitions that had to wait");
             lost = meters.counter("lost", "Leases that ended before they were released");
             deadlocks = meters.counter("deadlocks", "Acquisitions that were refused to break a deadlock");
-            meters.gauge("active", "Leases held now", active, AtomicInteger::get);
-            meters.gauge("waiting", "Acquisitions that wait now", waiting, AtomicInteger::get);
+            meters.gauge("active", "Leases currently held", active, AtomicInteger::get);
+            meters.gauge("waiting", "Acquisitions currently waiting", waiting, AtomicInteger::get);
             meters.gauge(
                     "permits",
-                    "Callers that may hold one key at once, on all instances together",
+                    "Maximum concurrent holders of one key, across all instances",
                     permits,
                     AtomicInteger::get);
         }
@@ -129,7 +129,7 @@ public final class LockMeters implements LockObserver, LockNameListener {
         }
 
         private static Timer acquire(Meters meters, String outcome) {
-            return meters.with("outcome", outcome).timer("acquire", "Time from asking for a lease to the answer");
+            return meters.with("outcome", outcome).timer("acquire", "Time from requesting a lease to the outcome");
         }
 
         private @Nullable Timer notAcquired(@Nullable Reason reason) {

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
-/** The gauges of messages. */
+/** The gauges for messages. */
 public final class MessageGauges {
 
     private final CrossInstanceSynchronizer synchronizer;
     private final List<String> listed;
 
-    /** @param listed node ids of the other instances that get a meter of their own */
+    /** @param listed the node ids of the other instances that get their own meter */
     public MessageGauges(CrossInstanceSynchronizer synchronizer, List<String> listed) {
         this.synchronizer = synchronizer;
         this.listed = List.copyOf(listed);
@@ -24,22 +24,22 @@ public final class MessageGauges {
 
     public void bindTo(MeterRegistry registry) {
         Meters meters = new Meters(registry, MessageMeters.PREFIX);
-        meters.gauge("held.back", "Messages that came too early", synchronizer, of(MessagesStatus::heldBackMessages));
-        meters.bytes("buffered", "What came and was not handled", synchronizer, of(MessagesStatus::bufferedBytes));
-        meters.bytes("kept", "What is kept for other instances", synchronizer, of(MessagesStatus::keptBytes));
+        meters.gauge("held.back", "Messages held back because they arrived too early", synchronizer, of(MessagesStatus::heldBackMessages));
+        meters.bytes("buffered", "Size of the messages received but not yet handled", synchronizer, of(MessagesStatus::bufferedBytes));
+        meters.bytes("kept", "Size of the messages retained for other instances", synchronizer, of(MessagesStatus::keptBytes));
         meters.gauge(
                 "unhandled",
-                "Own messages that not all instances have handled",
+                "Messages from this instance that not all instances have handled",
                 synchronizer,
                 of(MessagesStatus::unhandledMessages));
         meters.gauge(
                 "clock.size",
-                "Processes that the clock knows",
+                "Number of entries in the vector clock",
                 synchronizer,
                 of(status -> status.clock().entries().size()));
         meters.nanos(
                 "held.back.longest",
-                "How long the message has waited that came too early first",
+                "How long the oldest held-back message has been waiting",
                 synchronizer,
                 MessageGauges::longestHeldBack);
         for (String node : listed) {
@@ -47,11 +47,11 @@ public final class MessageGauges {
         }
     }
 
-    /** Registers the gauge of the messages that these nodes have not handled. */
+    /** Registers the gauge for messages that the matching instances have not handled. */
     static Gauge behind(Meters meters, CrossInstanceSynchronizer synchronizer, Predicate<String> nodes) {
         return meters.gauge(
                 "behind",
-                "Own messages that another instance has not handled",
+                "Messages from this instance that another instance has not handled",
                 synchronizer,
                 of(status -> unhandled(status, nodes)));
     }
@@ -65,7 +65,7 @@ public final class MessageGauges {
         return longest == null ? 0 : longest.toNanos();
     }
 
-    /** A node may have two processes for a while, after a restart. */
+    /** Sums over processes, because a node id may briefly have two after a restart. */
     private static double unhandled(MessagesStatus status, Predicate<String> nodes) {
         return status.members().stream()
                 .filter(member -> nodes.test(member.process().nodeId()))

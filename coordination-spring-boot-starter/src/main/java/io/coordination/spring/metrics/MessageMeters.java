@@ -19,8 +19,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The meters of messages, tagged with topics and names of subscribers. After 1000 topics, and after 1000 subscribers, all further ones share the name {@code
- * (other)}. An event before {@link #bindTo} is not recorded.
+ * The meters for messages, tagged with topics and subscriber names. Topics and subscribers are each limited to 1000
+ * names, after which they share the name {@code (other)}. Events before {@link #bindTo} are not recorded.
  */
 public final class MessageMeters implements MessageObserver {
 
@@ -35,17 +35,17 @@ public final class MessageMeters implements MessageObserver {
     private volatile @Nullable Counter skipped;
 
     /**
-     * Registers the meters, those of names known by now and those to come.
+     * Registers the meters for all current and future names.
      *
-     * @throws IllegalStateException if they are in a registry already
+     * @throws IllegalStateException if the meters are already bound to a registry
      */
     public void bindTo(MeterRegistry target) {
         Meters meters = new Meters(target, PREFIX);
         byTopic.bindTo(meters);
         bySubscriber.bindTo(meters);
-        dropped = byReason(DropReason.class, meters, "dropped", "Messages that came and were not taken");
-        repaired = meters.counter("repaired", "Messages that were missing and came when they were asked for");
-        skipped = meters.counter("skipped", "Messages that subscribers were not given");
+        dropped = byReason(DropReason.class, meters, "dropped", "Messages that were received and dropped");
+        repaired = meters.counter("repaired", "Missing messages that were received after being requested");
+        skipped = meters.counter("skipped", "Messages that were not delivered to subscribers");
     }
 
     @Override
@@ -122,7 +122,7 @@ public final class MessageMeters implements MessageObserver {
         private volatile @Nullable Counter deadLetters;
 
         void registerIn(Meters meters) {
-            String description = "How long handlers took for one message";
+            String description = "Time taken to handle a message";
             handled = meters.with("outcome", "success").timer("handled", description);
             failed = meters.with("outcome", "failed").timer("handled", description);
             deadLetters = meters.counter("dead.letters", "Messages that could not be handled");

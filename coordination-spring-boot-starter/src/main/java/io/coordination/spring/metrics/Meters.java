@@ -11,7 +11,10 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 
-/** Registers meters that share the beginning of their names, and some tags. A gauge does not keep its source from being collected. */
+/**
+ * Registers meters that share a name prefix and common tags. A gauge does not prevent its source from being garbage
+ * collected.
+ */
 record Meters(MeterRegistry registry, String prefix, Tags tags) {
 
     Meters(MeterRegistry registry, String prefix) {
@@ -33,7 +36,7 @@ record Meters(MeterRegistry registry, String prefix, Tags tags) {
                 .register(registry);
     }
 
-    /** For a source that counts by itself. */
+    /** Registers a function counter for a source that maintains its own count. */
     <T> void counter(String name, String description, T source, ToDoubleFunction<T> count) {
         FunctionCounter.builder(prefix + name, source, count)
                 .description(description)

@@ -18,7 +18,10 @@ import java.util.function.Consumer;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 
-/** Registers the meters of all parts. It waits for all other beans, as the registry and its filters depend on many of them. */
+/**
+ * Registers the meters of all features. Runs after all other singletons are created, because the registry and its
+ * filters depend on many of them.
+ */
 public final class MetersBinding implements SmartInitializingSingleton {
 
     private final BeanFactory beans;
@@ -26,8 +29,8 @@ public final class MetersBinding implements SmartInitializingSingleton {
     private final List<String> listed;
 
     /**
-     * @param executor the name of the executor of operations
-     * @param listed node ids of the other instances whose meters stay while they are gone
+     * @param executor the name of the operation executor
+     * @param listed the node ids of the other instances whose meters are retained while they are down
      */
     public MetersBinding(BeanFactory beans, String executor, List<String> listed) {
         this.beans = beans;
@@ -55,7 +58,7 @@ public final class MetersBinding implements SmartInitializingSingleton {
         states.bindTo(registry);
         beans.getBeanProvider(AtomicStateManager.class).forEach(manager -> states.show(manager, registry));
 
-        // By name, as its class needs optional libraries
+        // Look up by name, because the bean's class requires optional libraries
         if (beans.containsBean(SpanningBroker.BEAN_NAME)) {
             Browsers.bind(beans, new Meters(registry, "coordination.websocket."));
         }
@@ -75,7 +78,7 @@ public final class MetersBinding implements SmartInitializingSingleton {
                 KeptDeadLetters.class,
                 kept -> meters.gauge(
                         "dead.letters.kept",
-                        "Dead letters that can be given again",
+                        "Dead letters that can be redelivered",
                         kept,
                         it -> it.inMemory().size() + (backlogs == null ? 0 : backlogs.deadLetters())));
         ifUnique(
@@ -88,7 +91,7 @@ public final class MetersBinding implements SmartInitializingSingleton {
         beans.getBeanProvider(type).ifUnique(bind);
     }
 
-    /** A class of its own, as Spring's broker is optional. */
+    /** A separate class, because Spring's broker is optional. */
     private static final class Browsers {
 
         static void bind(BeanFactory beans, Meters meters) {
@@ -96,7 +99,7 @@ public final class MetersBinding implements SmartInitializingSingleton {
             if (broker == null) {
                 return;
             }
-            String frames = "Frames for browsers between this instance and others";
+            String frames = "Browser frames exchanged between this instance and other instances";
             meters.with("outcome", "sent")
                     .counter("frames", frames, broker, it -> it.counts().sent());
             meters.with("outcome", "received")
@@ -105,7 +108,7 @@ public final class MetersBinding implements SmartInitializingSingleton {
                     .counter("frames", frames, broker, it -> it.counts().dropped());
             meters.counter(
                     "subscriptions.refused",
-                    "Subscriptions that other instances were not told of",
+                    "Subscriptions that were not propagated to other instances",
                     broker,
                     it -> it.counts().refusedSubscriptions());
         }

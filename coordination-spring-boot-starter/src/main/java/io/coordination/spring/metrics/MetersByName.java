@@ -10,9 +10,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The meters of each name, made when the name is first used and registered as soon as there is a registry. Safe for any thread.
+ * Holds the meters for each name. They are created when the name is first used, and registered as soon as a registry is
+ * available. Thread-safe.
  *
- * @param <M> the meters of one name
+ * @param <M> the meters for one name
  */
 final class MetersByName<M> {
 
@@ -25,7 +26,7 @@ final class MetersByName<M> {
     private final ReentrantLock adding = new ReentrantLock();
     private volatile @Nullable Meters bound;
 
-    /** @param register is given meters with the name in {@code tag} */
+    /** @param register receives a {@link Meters} that has the name as the value of {@code tag} */
     MetersByName(String kind, String tag, Supplier<M> create, BiConsumer<M, Meters> register) {
         this.kind = kind;
         this.names = new LimitedNames(kind);
@@ -34,13 +35,12 @@ final class MetersByName<M> {
         this.register = register;
     }
 
-    /** @throws IllegalStateException if the meters are in a registry already */
+    /** @throws IllegalStateException if the meters are already bound to a registry */
     void bindTo(Meters target) {
         adding.lock();
         try {
             if (bound != null) {
-                throw new IllegalStateException("The meters of " + kind
-                        + "s are registered already. Use a composite registry to have them in several.");
+                throw new IllegalStateException("The " + kind + " meters are already registered. Use a composite registry to publish them to several" + " registries.");
             }
             bound = target;
             byName.forEach((label, meters) -> register.accept(meters, target.with(tag, label)));
@@ -49,12 +49,12 @@ final class MetersByName<M> {
         }
     }
 
-    /** The name itself, or the shared one if there are too many names. */
+    /** Returns the name itself, or the shared name if there are too many names. */
     String label(String name) {
         return names.of(name);
     }
 
-    /** The meters of a name, or the shared ones if there are too many names. */
+    /** Returns the meters for a name, or the shared meters if there are too many names. */
     M of(String name) {
         M known = byName.get(name);
         if (known != null) {

@@ -6,19 +6,19 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Limits the nodes with a tag of their own to {@value #MAX_NODES}. A node keeps its tag until it leaves. Further nodes share one tag until
- * a place is free.
+ * Limits the number of instances with their own tag to {@value #MAX_NODES}. An instance keeps its tag until it leaves.
+ * Further instances share one tag until a slot is free.
  *
- * <p>Threads: one at a time for {@link #update}, any for {@link #covers}.
+ * <p>{@link #update} must not be called concurrently; {@link #covers} is thread-safe.
  */
 final class NodeTags {
 
-    /** Every instance reports the others, so an application has this number of series for each instance and gauge. */
+    /** Every instance reports on the others, so an application has up to this many series per instance and gauge. */
     static final int MAX_NODES = 32;
 
     private volatile Map<String, String> tagsByNode = Map.of();
 
-    /** Takes the present nodes, and returns their tags. */
+    /** Assigns tags to the current node ids and returns the tags in use. */
     Set<String> update(List<String> nodes) {
         Map<String, String> tags = new HashMap<>();
         nodes.stream().filter(node -> covers(node, node)).forEach(node -> tags.put(node, node));
@@ -29,7 +29,7 @@ final class NodeTags {
         return Set.copyOf(tags.values());
     }
 
-    /** Whether the node is reported under this tag. */
+    /** Whether the node id is reported under this tag. */
     boolean covers(String tag, String node) {
         return tag.equals(tagsByNode.get(node));
     }

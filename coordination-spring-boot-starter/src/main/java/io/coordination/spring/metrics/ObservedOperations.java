@@ -11,8 +11,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes each operation from its turn to its end. The parent is the observation in which the operation was submitted. The body and the rollback run within the new
- * one. Without an observation registry the operation is still timed.
+ * Observes each operation from the start of its turn until it ends. The parent is the observation in which the
+ * operation was submitted. The body and the rollback run inside the new observation. Without an observation registry,
+ * the operation is still timed.
  */
 public final class ObservedOperations implements OperationSurroundings {
 
@@ -27,9 +28,9 @@ public final class ObservedOperations implements OperationSurroundings {
     private final Surrounding timed = new Timed();
 
     /**
-     * @param registry asked for each operation; a no-op registry if operations are only timed
-     * @param convention null for that of the registry, or the default
-     * @param times records the times that no handler of the registry records
+     * @param registry queried for each operation; supplies a no-op registry if operations are only timed
+     * @param convention null to use the registry's convention or the default
+     * @param times records the durations that none of the registry's handlers record
      */
     public ObservedOperations(
             String executor,
@@ -65,7 +66,7 @@ public final class ObservedOperations implements OperationSurroundings {
         }
     }
 
-    /** For one thread at a time. */
+    /** Must not be used by several threads concurrently. */
     private final class Observed implements Surrounding {
 
         private final ObservationRegistry observations;
@@ -85,7 +86,7 @@ public final class ObservedOperations implements OperationSurroundings {
         @Override
         public Scope enter() {
             if (over) {
-                // It is rolled back as part of the operation within which it ran
+                // The operation is being rolled back as part of its enclosing operation
                 return parent == null ? Scope.NONE : scopeOf(parent);
             }
             Running begun = running;

@@ -6,13 +6,13 @@ import io.coordination.operation.Priority;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.ToIntFunction;
 
-/** The gauges of an executor of operations. */
+/** The gauges for an operation executor. */
 public final class OperationGauges {
 
     private final String name;
     private final AtomicOperationExecutor executor;
 
-    /** @param name the name of the executor, which is a tag of every meter */
+    /** @param name the name of the executor, added as a tag to every meter */
     public OperationGauges(String name, AtomicOperationExecutor executor) {
         this.name = name;
         this.executor = executor;
@@ -25,13 +25,13 @@ public final class OperationGauges {
             gauge(
                     tagged,
                     "queued",
-                    "Operations whose turn has not come",
+                    "Operations waiting for their turn",
                     it -> it.queued().getOrDefault(priority, 0));
         }
-        gauge(meters, "waiting", "Operations that wait for others on which they depend", OperationCounts::waiting);
-        gauge(meters, "queue.remaining", "Operations that the queue still takes", OperationCounts::remaining);
-        gauge(meters, "running", "Operations that have their turn", OperationCounts::running);
-        gauge(meters, "abandoned", "Cancelled operations whose body still runs", OperationCounts::abandoned);
+        gauge(meters, "waiting", "Operations waiting for their dependencies", OperationCounts::waiting);
+        gauge(meters, "queue.remaining", "Remaining capacity of the operation queue", OperationCounts::remaining);
+        gauge(meters, "running", "Operations currently running", OperationCounts::running);
+        gauge(meters, "abandoned", "Cancelled operations whose body is still running", OperationCounts::abandoned);
     }
 
     private void gauge(Meters meters, String meter, String description, ToIntFunction<OperationCounts> count) {
