@@ -8,29 +8,34 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Translates a client's {@code ACK} frames for the link, which knows acknowledgements of data only, and refuses repeated ones.
+ * Translates a client's {@code ACK} frames for the link, which supports acknowledgements only for data and rejects
+ * duplicates.
  *
- * <p>In STOMP 1.2, each {@code MESSAGE} can be acknowledged, and that includes the earlier ones of its subscription. So the {@code ack}
- * header of control and of bundles names the last data of the subscription.
+ * <p>In STOMP 1.2, any {@code MESSAGE} can be acknowledged, which also acknowledges the earlier messages of its
+ * subscription. The {@code ack} header of control messages and bundles therefore refers to the last data message of the
+ * subscription.
  *
- * <p>Threads: one at a time.
+ * <p>Not thread-safe.
  */
 final class Acknowledgements {
 
     private static final Pattern ID = Pattern.compile("[0-9]{1,18}/([0-9]{1,18})");
 
-    /** The highest number that was passed on. */
+    /** The highest number that has been passed to the link. */
     private long highest;
 
-    /** The highest number that was acknowledged through an {@link #id}. The client may still acknowledge that data itself. */
+    /**
+     * The highest number acknowledged implicitly through an {@link #id}. The client may still acknowledge that data
+     * message explicitly.
+     */
     private long implied;
 
-    /** {@return the {@code ack} header of a message that is not data} */
+    /** {@return the {@code ack} header for a message other than a data message} */
     static String id(long messageId, long lastData) {
         return messageId + "/" + lastData;
     }
 
-    /** {@return the acknowledgement for the link; empty if the frame covers no further data} */
+    /** {@return the acknowledgement for the link, or empty if the frame acknowledges no new data} */
     Optional<Frame> read(StompFrame ack) throws BadInputException {
         Matcher id = ID.matcher(ack.name("id"));
         if (!id.matches()) {
@@ -46,7 +51,7 @@ final class Acknowledgements {
         return Optional.of(new Frame.Acknowledged(number));
     }
 
-    /** {@return the frames of a bundle, without acknowledgements that an {@code ACK} has implied already} */
+    /** {@return the frames of a bundle, without the acknowledgements already implied by an {@code ACK}} */
     List<Frame> withoutRepeats(List<Frame> frames) {
         List<Frame> kept = new ArrayList<>(frames.size());
         for (Frame frame : frames) {

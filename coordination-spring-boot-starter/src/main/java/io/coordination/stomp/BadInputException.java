@@ -2,7 +2,7 @@ package io.coordination.stomp;
 
 import io.coordination.channel.Cause;
 
-/** The other end sent something that is not allowed. Never leaves the package. */
+/** Signals that the remote end sent invalid input. Never thrown outside this package. */
 final class BadInputException extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -10,7 +10,7 @@ final class BadInputException extends Exception {
     final Cause kind;
     final String reason;
 
-    /** @param reason may contain any text of the other end */
+    /** @param reason the reason, which may contain arbitrary text from the remote end */
     BadInputException(Cause kind, String reason) {
         super(Texts.reason(reason), null, false, false);
         this.kind = kind;

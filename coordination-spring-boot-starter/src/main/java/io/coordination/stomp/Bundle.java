@@ -12,10 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Several messages and acknowledgements as the body of one frame. A frame for each would cost more than small messages themselves. */
+/**
+ * Packs several messages and acknowledgements into the body of one frame, because the overhead of a frame exceeds the
+ * size of a small message.
+ */
 final class Bundle extends WireReader {
 
-    /** No receiver can have this name. An end that subscribes to it, or sends a message for it, understands bundles. */
+    /** A reserved destination that no receiver can use. An endpoint that subscribes or sends to it supports bundles. */
     static final String DESTINATION = FrameMapper.ROOT + "links/bundle";
 
     private static final int CONTROL = 0;
@@ -24,14 +27,17 @@ final class Bundle extends WireReader {
     private static final int LONGEST_DESTINATION = 32;
     private static final int LONGEST_HEAD = 64;
 
-    /** The destination of the previous message. A message with an empty destination has the same one. */
+    /** The destination of the previous message, which a message with an empty destination inherits. */
     private @Nullable Destination last;
 
     private Bundle(Body body) {
         super(body);
     }
 
-    /** {@return the index after the last frame that fits into one bundle with the first; that of the first if it goes alone} */
+    /**
+     * {@return the index after the last frame that fits into a bundle starting at {@code first}, or {@code first} if
+     * that frame must be sent alone}
+     */
     static int end(List<Frame> frames, int first) {
         int bytes = 0;
         int end = first;
@@ -50,7 +56,7 @@ final class Bundle extends WireReader {
         return LONGEST_HEAD + (frame instanceof Message message ? message.body().length() : 0);
     }
 
-    /** The body is valid until the writer is used again. */
+    /** The returned body is valid only until the writer is used again. */
     static Body write(List<Frame> frames, WireWriter to) {
         Destination last = null;
         for (Frame frame : frames) {
@@ -94,7 +100,7 @@ final class Bundle extends WireReader {
         if (kind == ACKNOWLEDGED) {
             return new Acknowledged(number);
         } else if (kind == DATA && number == 0) {
-            throw malformed("data is numbered from 1");
+            throw malformed("data messages must be numbered from 1");
         }
         String name = text(LONGEST_DESTINATION);
         if (last == null || !name.isEmpty()) {

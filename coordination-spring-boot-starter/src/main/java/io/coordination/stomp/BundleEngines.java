@@ -4,16 +4,21 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.springframework.boot.ssl.SslBundle;
 
-/** Makes engines with the certificates of an SSL bundle, for links through the store. These have no host name to check. Internal. */
+/**
+ * Creates SSL engines with the certificates of an SSL bundle, for links through the store. Such links have no host name
+ * to verify. For internal use only.
+ */
 public final class BundleEngines implements Supplier<SSLEngine> {
     private volatile Tls tls;
 
-    /** Throws a {@code LinkException} if the bundle has no certificate, or does not say which ones it trusts. */
+    /**
+     * Creates an instance. Throws a {@code LinkException} if the bundle has no certificate or no trusted certificates.
+     */
     public BundleEngines(SslBundle bundle) {
         tls = Tls.of(bundle);
     }
 
-    /** Replaces the certificates for links that are opened from now on. */
+    /** Replaces the certificates for links that are opened after this call. */
     public void renew(SslBundle bundle) {
         tls = Tls.of(bundle);
     }

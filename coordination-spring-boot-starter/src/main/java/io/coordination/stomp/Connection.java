@@ -28,22 +28,26 @@ import tlschannel.NeedsReadException;
 import tlschannel.NeedsWriteException;
 
 /**
- * A connected socket, perhaps with TLS. {@link #write} writes on the thread of its caller as much as the socket takes. The loop writes
- * the rest, and reads.
+ * A connected socket, optionally with TLS. {@link #write} writes as much as the socket accepts on the calling thread.
+ * The socket loop writes the remainder and does all reading.
  *
- * <p>Threads: any. Blocking: never. Bounds: none here. Callers wait until their last write is done before they write more.
+ * <p>Thread-safe and non-blocking. This class does not limit pending writes: callers wait for their previous write to
+ * complete before they write more.
  */
 final class Connection implements SocketLoop.Socket {
 
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
 
-    /** Takes what arrives, on the thread of the loop. */
+    /** Receives incoming bytes on the loop thread. */
     interface Reader {
 
-        /** Bytes that it leaves in the buffer are lost. */
+        /** Consumes incoming bytes. Bytes left in the buffer are discarded. */
         void read(ByteBuffer bytes);
 
-        /** The connection is closed. Called last, and once; not after {@link Connection#close}. */
+        /**
+         * Reports that the connection has failed and is closed. Called at most once, as the last callback, and not
+         * after {@link Connection#close}.
+         */
         void failed(IOException failure);
     }
 
@@ -72,16 +76,19 @@ final class Connection implements SocketLoop.Socket {
     private final AtomicBoolean closed = new AtomicBoolean();
     private final ReentrantLock writing = new ReentrantLock();
 
-    // Under the lock
+    // Guarded by writeLock
     private final Queue<Write> waiting = new ArrayDeque<>();
     private long firstSince;
     private boolean isWatched;
 
-    // On the thread of the loop
+    // Accessed only on the loop thread
     private Reader reader;
     private boolean isReadQueued;
 
-    /** Reads from now on. On the thread of the loop. The channel is the socket itself, or TLS over it. */
+    /**
+     * Creates a connection and starts reading. Must be called on the loop thread. The channel is either the socket
+     * itself or a TLS channel on top of it.
+     */
     <C extends ReadableByteChannel & GatheringByteChannel> Connection(
             SocketLoop loop,
             SocketChannel socket,
@@ -108,7 +115,7 @@ final class Connection implements SocketLoop.Socket {
         return closed.get();
     }
 
-    /** Sets a timer that is cancelled when the connection closes. */
+    /** Schedules a task that is cancelled when the connection closes. */
     void after(Duration delay, Runnable task) {
         loop.after(delay, this, task);
         if (closed.get()) {
@@ -116,7 +123,7 @@ final class Connection implements SocketLoop.Socket {
         }
     }
 
-    /** Writes the head of an HTTP message. On the thread of the loop. */
+    /** Writes the head of an HTTP message. Must be called on the loop thread. */
     void write(String head) {
         write(List.of(ByteBuffer.wrap(head.getBytes(StandardCharsets.US_ASCII))), failure -> {
             if (failure != null) {
@@ -126,9 +133,10 @@ final class Connection implements SocketLoop.Socket {
     }
 
     /**
-     * Writes these buffers after all earlier ones. The caller leaves them alone until the write is done.
+     * Writes the given buffers after all earlier ones. The caller must not modify them until the write has completed.
      *
-     * @param done called once, perhaps before this returns, with null or with the failure; never if the connection is closed meanwhile
+     * @param done called once with null or the failure, possibly before this method returns. Not called if the
+     *     connection is closed in the meantime
      */
     void write(List<ByteBuffer> parts, Consumer<@Nullable IOException> done) {
         Write write = new Write(parts, done);
@@ -149,7 +157,7 @@ final class Connection implements SocketLoop.Socket {
         done.accept(failure);
     }
 
-    /** Breaks the connection if the other end does not take the first message that waits in time. */
+    /** Fails the connection if the remote end does not accept the oldest pending write in time. */
     private void watch(Duration time) {
         if (!isWatched) {
             isWatched = true;
@@ -171,14 +179,17 @@ final class Connection implements SocketLoop.Socket {
         } finally {
             writing.unlock();
         }
-        fail(new SocketTimeoutException("it did not take a message within " + Limits.SEND.toSeconds() + " s"));
+        fail(new SocketTimeoutException("the remote end did not accept a message within " + Limits.SEND.toSeconds() + " s"));
     }
 
-    /** Whether the socket took all of it. If not, the loop writes the rest when the socket takes more. */
+    /**
+     * Returns whether the socket accepted the entire write. If not, the loop writes the remainder when the socket
+     * becomes writable.
+     */
     private boolean isWritten(Write write) throws IOException {
         try {
             ByteBuffer[] parts = write.parts.toArray(new ByteBuffer[0]);
-            // At least once: TLS may hold encrypted bytes of it that the socket did not take
+            // Write at least once, because TLS may still buffer encrypted bytes that the socket did not accept
             do {
                 if (writeFrom(parts) == 0 && write.hasRemaining()) {
                     wantToWrite();
@@ -199,7 +210,7 @@ final class Connection implements SocketLoop.Socket {
             key.interestOpsOr(SelectionKey.OP_WRITE);
             loop.wakeUp();
         } catch (CancelledKeyException closed) {
-            // Another thread has closed it, and nothing is written any more
+            // Another thread has closed the connection, so nothing more is written
         }
     }
 
@@ -210,7 +221,7 @@ final class Connection implements SocketLoop.Socket {
                 ready.interestOpsAnd(~SelectionKey.OP_WRITE);
             }
         } catch (CancelledKeyException closed) {
-            // Another thread has closed it since the selector found it
+            // Another thread has closed the connection since it was selected
             return;
         }
         read();
@@ -245,11 +256,11 @@ final class Connection implements SocketLoop.Socket {
         try {
             int count = readInto(bytes);
             if (count < 0) {
-                fail(new EOFException("it was cut off"));
+                fail(new EOFException("the connection was closed unexpectedly"));
             } else if (count > 0) {
                 reader.read(bytes.flip());
                 if (in != socket && !isReadQueued) {
-                    // TLS may hold decrypted bytes that the selector does not know of
+                    // TLS may buffer decrypted bytes that the selector is not aware of
                     isReadQueued = true;
                     loop.execute(this::readQueued);
                 }
@@ -257,7 +268,7 @@ final class Connection implements SocketLoop.Socket {
         } catch (NeedsWriteException handshake) {
             wantToWrite();
         } catch (NeedsReadException nothing) {
-            // The selector reports when there is more
+            // The selector reports when more data is available
         } catch (IOException e) {
             fail(e);
         }
@@ -284,7 +295,10 @@ final class Connection implements SocketLoop.Socket {
         }
     }
 
-    /** TLS throws unchecked exceptions for some input, such as a record that is too long. During its handshake, a write reads too. */
+    /**
+     * The TLS channel throws unchecked exceptions for some input, such as an oversized record. This also affects
+     * writes, which read during the handshake.
+     */
     private SSLException invalidTls(RuntimeException failure) {
         if (in == socket) {
             throw failure;
@@ -292,7 +306,7 @@ final class Connection implements SocketLoop.Socket {
         return new SSLException(failure);
     }
 
-    /** Closes the connection, and tells the reader why. On the thread of the loop. */
+    /** Closes the connection and reports the failure to the reader. Must be called on the loop thread. */
     void fail(IOException failure) {
         if (!closed.get()) {
             close();
@@ -300,7 +314,7 @@ final class Connection implements SocketLoop.Socket {
         }
     }
 
-    /** Writes nothing more. The other end sees that after it has read the rest. */
+    /** Shuts down the output. The remote end sees the end of the stream after reading the remaining data. */
     void endOutput() {
         try {
             socket.shutdownOutput();
@@ -309,7 +323,7 @@ final class Connection implements SocketLoop.Socket {
         }
     }
 
-    /** Closes at once, and drops the writes and timers that wait. Idempotent. */
+    /** Closes the connection immediately, and discards pending writes and timers. Idempotent. */
     void close() {
         if (closed.compareAndSet(false, true)) {
             loop.cancel(this);
@@ -318,7 +332,7 @@ final class Connection implements SocketLoop.Socket {
                 out.close();
                 socket.close();
             } catch (IOException e) {
-                LOG.debug("A socket was closed already.", e);
+                LOG.debug("The socket was already closed.", e);
             }
             loop.wakeUp();
         }

@@ -7,10 +7,11 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How one end of a pipe translates between frames of a link and frames of STOMP, without the socket. {@link DialerConversation} is the client
- * of STOMP, {@link HubConversation} the server.
+ * Translates between link frames and STOMP frames for one end of a pipe, independently of the socket.
+ * {@link DialerConversation} is the STOMP client, and {@link HubConversation} is the server.
  *
- * <p>Threads: {@code receive} by one at a time, {@code toStomp} by one at a time, the two at the same time.
+ * <p>{@code receive} and {@code toStomp} may run concurrently with each other, but each must be called by only one
+ * thread at a time.
  */
 interface Conversation {
 
@@ -18,19 +19,22 @@ interface Conversation {
 
     void receive(StompFrame frame, Listener listener) throws BadInputException;
 
-    /** Perhaps several frames, or none. Throws {@link IllegalArgumentException} for a frame that this end never sends. */
+    /**
+     * Translates a link frame into zero or more STOMP frames. Throws {@link IllegalArgumentException} for a frame that
+     * this end never sends.
+     */
     List<StompFrame> toStomp(Frame frame);
 
-    /** Whether the other end has said that it understands a {@link Bundle}. */
+    /** Whether the remote end has announced support for {@link Bundle}. */
     boolean takesBundles();
 
-    /** @param body the bundle of these frames */
+    /** @param body the encoded bundle of the given frames */
     StompFrame bundle(List<Frame> frames, Body body);
 
-    /** Whether the link was accepted. From then on larger frames are read, and as many as come. */
+    /** Whether the link has been accepted. After that, larger frames are allowed and their number is not limited. */
     boolean isAccepted();
 
-    /** A bundle has thousands of frames, so it is not read before acceptance. */
+    /** A bundle can contain thousands of frames, so it is rejected until the link has been accepted. */
     default List<Frame> unbundle(Body body) throws BadInputException {
         if (!isAccepted()) {
             throw BadInputException.malformed("A bundle must not be sent before the link is accepted.");
@@ -41,8 +45,7 @@ interface Conversation {
     static BadInputException otherVersion(String offered) {
         return new BadInputException(
                 Cause.VERSION,
-                "STOMP " + VERSION + " is spoken here, but the other end speaks \""
-                        + Texts.cut(offered, Limits.NAME_CHARACTERS) + "\".");
+                "This instance supports STOMP " + VERSION + ", but the remote end uses \"" + Texts.cut(offered, Limits.NAME_CHARACTERS) + "\".");
     }
 
     interface Listener {
@@ -51,19 +54,19 @@ interface Conversation {
             received(List.of(frame));
         }
 
-        /** The other end said these at once. */
+        /** Called with frames that the remote end sent together. */
         void received(List<Frame> frames);
 
-        /** The other end said something that is not allowed. */
+        /** Called when the remote end has sent invalid input. */
         void malformed(Cause cause, String reason);
 
-        /** Sends an answer that is for STOMP alone. */
+        /** Sends a reply that exists only at the STOMP level. */
         void reply(StompFrame frame) throws BadInputException;
 
-        /** Sends a heart-beat in this interval from now on. */
+        /** Starts sending heartbeats at the given interval. */
         void beat(Duration interval);
 
-        /** The other end has sent {@code DISCONNECT}. */
+        /** Called when the remote end has sent {@code DISCONNECT}. */
         void disconnected();
     }
 }

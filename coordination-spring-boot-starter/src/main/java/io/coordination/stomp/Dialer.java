@@ -53,7 +53,7 @@ final class Dialer {
     void dial(URI address, Pipe.Listener listener) {
         try {
             URI target = target(address);
-            // A slow name server delays this address only
+            // A slow DNS server delays only this address
             Executor finder = LITERAL.matcher(target.getHost()).matches() ? Runnable::run : lookups;
             finder.execute(() -> {
                 try {
@@ -66,8 +66,7 @@ final class Dialer {
         } catch (IllegalArgumentException e) {
             notOpened(
                     listener,
-                    "\"" + address + "\" is no address of a hub: it has the form ws://host:port or wss://host:port. "
-                            + e.getMessage());
+                    "\"" + address + "\" is not a valid hub address: it must have the form ws://host:port or" + " wss://host:port. " + e.getMessage());
         }
     }
 
@@ -75,11 +74,11 @@ final class Dialer {
         loop.execute(() -> listener.closed(LogText.of(reason)));
     }
 
-    /** Adds the path of the hub to an address without a path. */
+    /** Appends the hub's path to an address that has no path. */
     static URI target(URI address) {
         String path = address.getPath();
         if (address.getHost() == null || !SCHEMES.contains(String.valueOf(address.getScheme()))) {
-            throw new IllegalArgumentException("The host is missing, or the scheme is another.");
+            throw new IllegalArgumentException("The host is missing, or the scheme is not supported.");
         } else if (path != null && !path.isEmpty() && !path.equals("/")) {
             return address;
         }
@@ -102,36 +101,29 @@ final class Dialer {
             return "there is no host named " + address.getHost() + " (" + address
                     + "): check the name in coordination.peers, and DNS.";
         } else if (failure instanceof SocketTimeoutException) {
-            return address + " did not answer within " + Limits.CONNECT.toSeconds()
-                    + " s: check that the instance runs, and the firewalls in between.";
+            return address + " did not respond within " + Limits.CONNECT.toSeconds() + " s: check that the instance is running and that no firewall blocks it.";
         } else if (failure instanceof SSLException || isCutOff) {
-            return "no TLS with " + address + ": " + said
-                    + ". Check that both instances use an SSL bundle that trusts the certificate of the other, that the certificate has"
-                    + " this host name, and that the port speaks TLS.";
+            return "the TLS connection to " + address + " failed: " + said + ". Check that both instances use an SSL bundle that trusts the other's certificate, that" + " the certificate contains this host name, and that the port uses TLS.";
         } else if (failure instanceof ConnectException) {
-            return "nothing listens at " + address + ": check that the instance runs, and its coordination.peers.port.";
+            return "nothing is listening at " + address + ": check that the instance is running, and check its coordination.peers.port.";
         }
-        return address + " does not answer as a hub: " + said
-                + ". Check that it is the coordination.peers.port of an instance, and whether it wants wss or ws.";
+        return address + " did not respond like a hub: " + said + ". Check that the port is the coordination.peers.port of an instance, and whether it expects" + " wss or ws.";
     }
 
     private static String problem(URI address, int status) {
-        String what = address + " answered " + status;
+        String what = address + " responded with " + status;
         return switch (status) {
             case 401, 403 ->
-                what + ", so that something in front of the hub wants credentials, or refuses this client: "
-                        + "name the coordination.peers.port of the instance itself.";
+                what + ": a proxy or server in front of the hub requires credentials or rejects this client." + " Use the coordination.peers.port of the instance itself.";
             case 404 ->
-                what + ": no hub is there. Check that the port is the coordination.peers.port of the instance, "
-                        + "not its server.port, and the path.";
-            case 503 -> what + ": the hub has as many links as it takes, or is stopping. It is tried again.";
+                what + ": there is no hub at this address. Check the path, and that the port is the" + " coordination.peers.port of the instance, not its server.port.";
+            case 503 -> what + ": the hub has reached its maximum number of links, or is stopping." + " The connection will be retried.";
             default ->
-                what + " instead of a WebSocket: check that the port is the coordination.peers.port of the instance, "
-                        + "and whether it wants wss or ws.";
+                what + " instead of a WebSocket upgrade: check that the port is the coordination.peers.port" + " of the instance, and whether it expects wss or ws.";
         };
     }
 
-    /** Connects to a hub, and asks it for a WebSocket. On the thread of the loop. */
+    /** Connects to a hub and requests a WebSocket upgrade. Runs on the loop thread. */
     private final class DialAttempt implements Connection.Reader {
 
         private final URI target;
@@ -211,8 +203,7 @@ final class Dialer {
             }
             HttpUpgrade.requireAgreement(answer, key);
             if (!HttpUpgrade.isStomp(answer)) {
-                end(target + " is a WebSocket, but not of STOMP " + Conversation.VERSION
-                        + ": check that the port is the coordination.peers.port of the instance.");
+                end(target + " is a WebSocket endpoint, but does not support STOMP " + Conversation.VERSION + ": check that the port is the coordination.peers.port of the instance.");
             } else {
                 isOver = true;
                 loop.cancel(this);
@@ -238,7 +229,7 @@ final class Dialer {
                     socket.close();
                 }
             } catch (IOException closed) {
-                // Then it is closed
+                // The socket is unusable either way
             }
             notOpened(listener, reason);
         }

@@ -4,7 +4,7 @@ import io.coordination.channel.Body;
 import io.coordination.channel.Frame;
 import java.util.List;
 
-/** The conversation of the dialer: the client of STOMP. */
+/** The dialer's side of a conversation, which acts as the STOMP client. */
 final class DialerConversation implements Conversation {
 
     private static final String PROOF_RECEIPT = "proof";
@@ -56,7 +56,7 @@ final class DialerConversation implements Conversation {
                         frame.body().length() > 0
                                 ? frame.text()
                                 : frame.header("message").orElse("no reason was given"))));
-            default -> throw BadInputException.malformed("A hub does not send " + frame.command() + " frames.");
+            default -> throw BadInputException.malformed("A hub must not send " + frame.command() + " frames.");
         }
     }
 
@@ -82,7 +82,7 @@ final class DialerConversation implements Conversation {
             StompFrame send = StompFrame.of(StompCommand.SEND)
                     .with("destination", FrameMapper.PROOF)
                     .with("receipt", PROOF_RECEIPT);
-            // The subscription goes first, so that nothing said right after the acceptance misses it
+            // Subscribe first, so that no message sent right after the link is accepted is missed
             return List.of(subscribe("0", FrameMapper.ALL), FrameMapper.withProof(send, proof.proof()));
         } else if (frame instanceof Frame.Acknowledged acknowledged) {
             return List.of(StompFrame.of(StompCommand.ACK).with("id", acknowledged.number()));

@@ -27,8 +27,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The meters of the operations of one executor, tagged with its name; never with an id or a key. After 1000 names, all further ones share the name {@code (other)}. An
- * event before {@link #bindTo} is not recorded.
+ * The meters for the operations of one executor. They are tagged with the executor's name, never with an operation id
+ * or key. After 1000 distinct operation names, all further ones share the name {@code (other)}. Events before
+ * {@link #bindTo} are not recorded.
  */
 public final class OperationMeters implements OperationObserver, TurnTimes {
 
@@ -40,15 +41,15 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
     private volatile Map<OperationOutcome, Counter> unstarted = Map.of();
     private volatile @Nullable Counter stalled;
 
-    /** @param executor the name of the executor, which is a tag of every meter */
+    /** @param executor the name of the executor, added as a tag to every meter */
     public OperationMeters(String executor) {
         this.executor = executor;
     }
 
     /**
-     * Registers the meters; counters and the timer of the wait at zero.
+     * Registers the meters. The counters and the wait timers start at zero.
      *
-     * @throws IllegalStateException if they are in a registry already
+     * @throws IllegalStateException if the meters are already bound to a registry
      */
     public void bindTo(MeterRegistry target) {
         Meters meters = new Meters(target, "coordination.").with(OperationTags.EXECUTOR, executor);
@@ -56,17 +57,17 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
         waits = register(
                 EnumSet.allOf(Priority.class),
                 priority -> meters.with(OperationTags.PRIORITY, OperationTags.of(priority))
-                        .timer("operation.wait", "Time from the submission of an operation to its turn"));
-        // An evicted operation was taken before: it is among the unstarted ones
+                        .timer("operation.wait", "Time from the submission of an operation to the start of its turn"));
+        // An evicted operation had been accepted, so it counts as unstarted
         rejected = register(
                 EnumSet.complementOf(EnumSet.of(Reason.EVICTED)),
                 reason -> meters.with("reason", OperationTags.of(reason))
-                        .counter("operation.rejected", "Operations that were not taken"));
+                        .counter("operation.rejected", "Operations that were rejected"));
         unstarted = register(
                 EnumSet.complementOf(EnumSet.of(OperationOutcome.SUCCEEDED)),
                 outcome -> meters.with(OperationTags.OUTCOME, OperationTags.of(outcome))
-                        .counter("operation.unstarted", "Operations whose body never began"));
-        stalled = meters.counter("operation.stalled", "Reports that nothing moved although operations were queued");
+                        .counter("operation.unstarted", "Operations whose body never started"));
+        stalled = meters.counter("operation.stalled", "Number of times queued operations were reported as making no progress");
     }
 
     private static <K extends Enum<K>, M> Map<K, M> register(Set<K> keys, Function<K, M> meter) {
@@ -104,7 +105,7 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
 
     @Override
     public void over(OperationReport report, Observation.ContextView observed) {
-        // Micrometer's handler for meters leaves a sample: then it has recorded the time already
+        // If Micrometer's meter handler left a sample, it has already recorded the time
         if (observed.get(Timer.Sample.class) == null) {
             byName.of(report.name()).over(report);
         }
@@ -112,7 +113,7 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
 
     private static final class OfName {
 
-        /** The timers of operations that succeed are looked up once. */
+        /** Caches the timers for successful operations. */
         private final ConcurrentHashMap<Priority, Timer> succeeded = new ConcurrentHashMap<>();
 
         private volatile @Nullable Meters meters;
@@ -129,7 +130,7 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
             Timer timer = report.outcome() == OperationOutcome.SUCCEEDED
                     ? succeeded.computeIfAbsent(report.priority(), priority -> timer(report, target))
                     : timer(report, target);
-            // As an observation measures it, from the turn until nothing of the operation runs any more
+            // Measure like an observation: from the start of the turn until the body and all rollbacks have finished
             Duration time = report.ran();
             for (RollbackReport rollback : report.rollbacks()) {
                 time = time.plus(rollback.took());
@@ -141,7 +142,7 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
             Meters target = meters;
             if (target != null) {
                 target.with(OperationTags.OUTCOME, OperationTags.outcomeOf(rollback))
-                        .timer("operation.rollback", "How long rollbacks took, with all attempts")
+                        .timer("operation.rollback", "Duration of rollbacks, including all attempts")
                         .record(rollback.took());
             }
         }
@@ -150,7 +151,7 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
             return target.with(OperationTags.PRIORITY, OperationTags.of(report.priority()))
                     .with(OperationTags.OUTCOME, OperationTags.of(report.outcome()))
                     .with(OperationTags.ERROR, OperationTags.errorOf(report.failure()))
-                    .timer("operation", "For how long operations had their turn, undoing included");
+                    .timer("operation", "Duration of the turns of operations, including rollback");
         }
     }
 }

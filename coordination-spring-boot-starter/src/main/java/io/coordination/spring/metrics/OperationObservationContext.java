@@ -5,7 +5,7 @@ import io.coordination.operation.Priority;
 import io.micrometer.observation.Observation;
 import org.jspecify.annotations.Nullable;
 
-/** The context of the observation of an operation. */
+/** The observation context of an operation. */
 public final class OperationObservationContext extends Observation.Context {
 
     private final String executor;
@@ -15,7 +15,7 @@ public final class OperationObservationContext extends Observation.Context {
     private final Priority priority;
     private volatile @Nullable OperationReport report;
 
-    /** @param tagged the name of the operation in tags, see {@link TurnTimes#tagged} */
+    /** @param tagged the operation name to use in tags; see {@link TurnTimes#tagged} */
     public OperationObservationContext(String executor, String id, String operation, String tagged, Priority priority) {
         this.executor = executor;
         this.id = id;
@@ -36,7 +36,7 @@ public final class OperationObservationContext extends Observation.Context {
         return operation;
     }
 
-    /** {@return the name of the operation in tags of meters} */
+    /** {@return the operation name to use in meter tags} */
     public String tagged() {
         return tagged;
     }
@@ -45,7 +45,7 @@ public final class OperationObservationContext extends Observation.Context {
         return priority;
     }
 
-    /** {@return null until the operation has ended} */
+    /** {@return the report, or null until the operation has ended} */
     public @Nullable OperationReport report() {
         return report;
     }

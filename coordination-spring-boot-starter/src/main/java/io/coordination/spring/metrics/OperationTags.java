@@ -4,7 +4,7 @@ import io.coordination.operation.RollbackReport;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The tags of meters and observations of operations. */
+/** The tags used in the meters and observations of operations. */
 final class OperationTags {
 
     static final String TIMER = "coordination.operation";
@@ -17,7 +17,9 @@ final class OperationTags {
 
     private OperationTags() {}
 
-    /** Tags are API, and some constants have other names. */
+    /**
+     * Returns the tag value for a constant. Tag values are public API, and some differ from the name of their constant.
+     */
     static String of(Enum<?> constant) {
         return switch (constant.name()) {
             case "SUCCEEDED" -> "success";
@@ -34,7 +36,7 @@ final class OperationTags {
         return rollback.failure() == null ? "success" : "failed";
     }
 
-    /** As Micrometer's own handler writes it. */
+    /** Uses the same format as Micrometer's meter handler. */
     static String errorOf(@Nullable Throwable failure) {
         return failure == null ? "none" : failure.getClass().getSimpleName();
     }

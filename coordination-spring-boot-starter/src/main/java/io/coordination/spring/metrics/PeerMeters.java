@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The meters of links to other instances, and of the vote. */
+/** The meters for links to other instances and for voting. */
 public final class PeerMeters {
 
     static final String PREFIX = "coordination.peers.";
@@ -26,7 +26,7 @@ public final class PeerMeters {
     private final @Nullable PeerLeaseStore store;
     private final List<String> listed;
 
-    /** @param listed node ids of the other instances that get a meter of their own */
+    /** @param listed the node ids of the other instances that get their own meter */
     public PeerMeters(PeerChannel channel, @Nullable PeerLeaseStore store, List<String> listed) {
         this.channel = channel;
         this.store = store;
@@ -39,13 +39,13 @@ public final class PeerMeters {
             meters.with("state", dashed(state))
                     .gauge("members", "Other instances", channel, it -> count(it, member -> member.state() == state));
         }
-        meters.gauge("detours", "Links through the store", channel, it -> count(it, member -> member.detour() != null));
+        meters.gauge("detours", "Links routed through the store", channel, it -> count(it, member -> member.detour() != null));
         for (String node : listed) {
             Gauge unused = roundTrip(meters.with("node", node), channel, node::equals);
         }
         for (Lane lane : Lane.values()) {
             Meters ofLane = meters.with("lane", dashed(lane));
-            ofLane.gauge("queued", "Messages that wait for a link", channel, it -> it.waiting(lane));
+            ofLane.gauge("queued", "Messages waiting for a link", channel, it -> it.waiting(lane));
             ofLane.counter(
                     "dropped",
                     "Messages that were not sent",
@@ -56,22 +56,22 @@ public final class PeerMeters {
             meters.with("cause", dashed(cause))
                     .counter(
                             "refused",
-                            "Refused connections and input",
+                            "Refused connections and rejected input",
                             channel,
                             it -> it.counts().refused(cause));
         }
         meters.counter("links", "Established links", channel, it -> it.counts().opened());
         meters.counter(
                 "dial.failures",
-                "Failed attempts to link",
+                "Failed attempts to establish a link",
                 channel,
                 it -> it.counts().dialFailures());
         if (store != null) {
             for (PeerState state : PeerState.values()) {
                 meters.with("state", dashed(state))
-                        .gauge("vote", "1 for the state of this voter", store, it -> it.state() == state ? 1 : 0);
+                        .gauge("vote", "1 for the current state of this voter, otherwise 0", store, it -> it.state() == state ? 1 : 0);
             }
-            meters.gauge("records", "Locks that this voter remembers", store, PeerLeaseStore::records);
+            meters.gauge("records", "Locks for which this voter keeps a record", store, PeerLeaseStore::records);
             meters.gauge("claims", "Requests and leases of this instance", store, PeerLeaseStore::claims);
         }
     }
@@ -80,9 +80,9 @@ public final class PeerMeters {
         return channel.members().stream().filter(counts).count();
     }
 
-    /** Registers the gauge of the longest round trip to these nodes. */
+    /** Registers a gauge for the maximum round-trip time to the matching instances. */
     static Gauge roundTrip(Meters meters, PeerChannel channel, Predicate<String> nodes) {
-        return meters.nanos("round.trip", "The last ping", channel, it -> longestRoundTrip(it, nodes));
+        return meters.nanos("round.trip", "Round-trip time of the last ping", channel, it -> longestRoundTrip(it, nodes));
     }
 
     private static double longestRoundTrip(PeerChannel channel, Predicate<String> nodes) {

@@ -14,7 +14,7 @@ import io.micrometer.observation.ObservationRegistry;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The meters of state managers. Each request is also observed, from its turn to its end. */
+/** The meters for state managers. Each request is also observed, from the start of its turn to its completion. */
 public final class StateMeters implements StateObserver {
 
     static final String TIMER = "coordination.state.transition";
@@ -26,12 +26,12 @@ public final class StateMeters implements StateObserver {
     private final Supplier<ObservationRegistry> observations;
     private volatile @Nullable MeterRegistry registry;
 
-    /** @param observations asked for each request; a no-op registry if requests are only timed */
+    /** @param observations called for each request; supplies a no-op registry if requests are only timed */
     public StateMeters(Supplier<ObservationRegistry> observations) {
         this.observations = observations;
     }
 
-    /** Requests before are not counted. */
+    /** Binds the meters to a registry. Earlier requests are not counted. */
     public void bindTo(MeterRegistry to) {
         registry = to;
     }
@@ -43,14 +43,14 @@ public final class StateMeters implements StateObserver {
             meters.with("state", String.valueOf(state))
                     .gauge(
                             "current",
-                            "1 for the state in which it is",
+                            "1 for the current state, otherwise 0",
                             manager,
                             it -> it.state().equals(state) ? 1 : 0);
         }
-        meters.gauge("queued", "Requests that wait for their turn", manager, AtomicStateManager::waiting);
+        meters.gauge("queued", "Requests waiting for their turn", manager, AtomicStateManager::waiting);
     }
 
-    /** A request runs on one thread, from its turn to its end. */
+    /** Holds the observation scope. A request runs on a single thread from the start of its turn to its completion. */
     private static final class Context extends Observation.Context {
 
         private Observation.@Nullable Scope scope;
@@ -82,7 +82,7 @@ public final class StateMeters implements StateObserver {
         MeterRegistry meters = registry;
         if (meters != null && !isTimed) {
             Timer.builder(TIMER)
-                    .description("Requests for another state")
+                    .description("State transition requests")
                     .tags(tags)
                     .register(meters)
                     .record(transition.took());
@@ -90,7 +90,7 @@ public final class StateMeters implements StateObserver {
     }
 
     private Tags tags(AtomicStateManager<?, ?> of, TransitionRecord<?> transition) {
-        // Requests that are not permitted may have any name, and would fill the registry
+        // Rejected requests may carry arbitrary names, which would flood the registry
         boolean isKnown = transition.status() != TransitionStatus.NOT_PERMITTED;
         return Tags.of(
                 "machine", machines.of(of.definition().name()),
@@ -105,7 +105,7 @@ public final class StateMeters implements StateObserver {
         MeterRegistry meters = registry;
         if (meters != null) {
             Counter.builder(PREFIX + "listener.errors")
-                    .description("Listeners that have failed")
+                    .description("Listener failures")
                     .tag("machine", machines.of(of.definition().name()))
                     .register(meters)
                     .increment();

@@ -3,7 +3,7 @@ package io.coordination.spring.metrics;
 import io.coordination.lock.ThreadedLeaseStore;
 import io.micrometer.core.instrument.MeterRegistry;
 
-/** The meters of the calls of a database or Redis. */
+/** The meters for calls to a database or Redis. */
 final class StoreMeters {
 
     private StoreMeters() {}
@@ -12,27 +12,27 @@ final class StoreMeters {
         Meters meters = new Meters(registry, "coordination.store.");
         meters.gauge(
                 "waiting",
-                "Requests that wait for the store",
+                "Requests waiting for the store",
                 store,
                 it -> it.counts().waiting());
         meters.counter(
                 "requests",
-                "Requests that were sent to the store",
+                "Requests sent to the store",
                 store,
                 it -> it.counts().requests());
         meters.counter(
                 "batches",
-                "Calls of the store that carried these requests",
+                "Store calls in which the requests were sent",
                 store,
                 it -> it.counts().batches());
         meters.counter(
                 "timeouts",
-                "Requests that were not answered in time",
+                "Requests that timed out",
                 store,
                 it -> it.counts().timeouts());
         meters.counter(
                 "rejected",
-                "Requests that were refused because too many waited",
+                "Requests rejected because too many were waiting",
                 store,
                 it -> it.counts().rejections());
     }

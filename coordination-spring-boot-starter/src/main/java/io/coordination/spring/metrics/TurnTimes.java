@@ -3,10 +3,10 @@ package io.coordination.spring.metrics;
 import io.coordination.operation.OperationReport;
 import io.micrometer.observation.Observation;
 
-/** Records the times of operations that no meter handler of an observation has recorded. */
+/** Records the durations of operations unless an observation's meter handler has already recorded them. */
 public interface TurnTimes {
 
-    /** For applications without a meter registry. */
+    /** A no-op implementation for applications without a meter registry. */
     TurnTimes NONE = new TurnTimes() {
         @Override
         public String tagged(String name) {
@@ -17,13 +17,16 @@ public interface TurnTimes {
         public void over(OperationReport report, Observation.ContextView observed) {}
     };
 
-    /** {@return the name for tags: after too many names, all further ones share one} */
+    /**
+     * {@return the name to use in tags} Once there are too many distinct names, all further ones share a single tag
+     * value.
+     */
     String tagged(String name);
 
     /**
-     * Called at the end of each operation whose body has begun.
+     * Called at the end of each operation whose body has started.
      *
-     * @param observed the context of its observation, where meter handlers leave a sample
+     * @param observationContext the context of the operation's observation, in which meter handlers leave a sample
      */
     void over(OperationReport report, Observation.ContextView observed);
 }

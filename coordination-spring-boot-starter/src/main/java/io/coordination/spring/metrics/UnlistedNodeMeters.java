@@ -21,28 +21,29 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 
 /**
- * The gauges by node of copies and workers. Their names change with each start, so their gauges are removed when they leave.
+ * The per-instance gauges for discovered instances and workers. Their names change on every start, so their gauges are
+ * removed when they leave.
  */
 public final class UnlistedNodeMeters {
 
-    /** The channel reports no change when a registration appears or expires, so the members are polled. */
+    /** The members are polled, because the channel reports no change when a registration appears or expires. */
     private static final long PAUSE = Duration.ofSeconds(1).toNanos();
 
     private final BeanFactory beans;
     private final TimeSource time;
     private final Scheduler scheduler;
 
-    /** A registry runs filters and listeners of the application, which must not delay the timer. */
+    /** A registry runs the application's filters and listeners, which must not delay the scheduler thread. */
     private final Executor thread = Workers.onDemand("coordination-node-meters");
 
-    /** @param beans has the synchronizer and the discovery, if there are any, when the meters are bound */
+    /** @param beans provides the synchronizer and the discovery, if present, when the meters are bound */
     public UnlistedNodeMeters(BeanFactory beans, TimeSource time, Scheduler scheduler) {
         this.beans = beans;
         this.time = time;
         this.scheduler = scheduler;
     }
 
-    /** Follows the members until the scheduler is closed. */
+    /** Tracks the members until the scheduler is closed. */
     void bindTo(MeterRegistry registry, PeerChannel channel, List<String> listed) {
         new Poller(registry, channel, listed).poll();
     }
@@ -98,7 +99,7 @@ public final class UnlistedNodeMeters {
             if (discovery != null) {
                 gauges.add(peers.gauge(
                         "unreachable",
-                        "Copies that stay registered without a link",
+                        "Instances that remain registered but are not linked",
                         discovery,
                         it -> it.unreachable().stream()
                                 .map(Member::node)

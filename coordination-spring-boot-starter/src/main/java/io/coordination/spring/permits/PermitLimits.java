@@ -26,25 +26,26 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Reports linked instances that give a lock name another number of permits. While they differ, the largest number is the limit.
+ * Reports linked instances that use a different number of permits for a lock name. While the numbers differ, the
+ * largest one is the effective limit.
  *
- * <p>An instance sends its numbers above 1 when a link opens, and when they change. A name for which code passes several numbers is not compared.
- * Safe for any thread.
+ * <p>An instance sends its permit counts above 1 when a link opens and whenever they change. A name that the code uses
+ * with different counts is not compared. Thread-safe.
  */
 public final class PermitLimits implements LockObserver, LockNameListener {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.lock");
     private static final Destination DESTINATION = new Destination("permits");
 
-    /** Further names are not compared. */
+    /** Names beyond this limit are not compared. */
     private static final int MAXIMUM_NAMES = 1_000;
 
-    /** Leaves room for the longest entry. */
+    /** Leaves enough space for one more entry of the maximum length. */
     private static final int FULL_BODY = Body.LONGEST - 4 * Resource.LONGEST;
 
     private static final int VARIES = 0;
 
-    /** Another instance has {@code theirs} permits for a name, and this one has {@code ours}. */
+    /** Another instance uses {@code theirs} permits for a lock name, whereas this instance uses {@code ours}. */
     public record Disagreement(String name, int ours, String node, int theirs) {}
 
     private final Map<String, Integer> own = new ConcurrentHashMap<>();
@@ -53,7 +54,9 @@ public final class PermitLimits implements LockObserver, LockNameListener {
     private Set<Disagreement> reported = Set.of();
     private volatile @Nullable Channel channel;
 
-    /** Begins to compare with the instances on a channel, which must share the store of this one. */
+    /**
+     * Starts comparing limits with the instances on the given channel, which must use the same store as this instance.
+     */
     public void compareOver(Channel links) {
         channel = links;
         links.receive(DESTINATION, this::received);
@@ -89,7 +92,7 @@ public final class PermitLimits implements LockObserver, LockNameListener {
         lockNamed(lock.name(), permits);
     }
 
-    /** {@return the present disagreements, by name and node} */
+    /** {@return the current disagreements, sorted by name and node id} */
     public List<Disagreement> disagreements() {
         List<Disagreement> found = new ArrayList<>();
         others.forEach((process, limits) -> limits.forEach((name, theirs) -> {
@@ -110,7 +113,7 @@ public final class PermitLimits implements LockObserver, LockNameListener {
         }
     }
 
-    /** Under the lock, so that the last body on a link is the latest. */
+    /** Sends while holding the lock, so that the last message on a link has the latest limits. */
     private void sendTo(String node) {
         Channel links = Objects.requireNonNull(channel);
         changing.lock();
@@ -148,8 +151,7 @@ public final class PermitLimits implements LockObserver, LockNameListener {
             for (Disagreement each : present) {
                 if (!reported.contains(each)) {
                     log.warn(
-                            "The instances disagree on the permits of the lock \"{}\": this one has {}, and {} has {}. Up to {} callers can hold it at once."
-                                    + " That is expected during a rolling update. Otherwise give all instances the same number.",
+                            "The instances disagree on the permits of the lock \"{}\": this instance" + " has {}, and {} has {}. Up to {} callers can hold it concurrently." + " This is expected during a rolling update." + " Otherwise, configure the same number on all instances.",
                             each.name(),
                             each.ours(),
                             each.node(),

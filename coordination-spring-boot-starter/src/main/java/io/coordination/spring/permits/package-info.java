@@ -1,4 +1,4 @@
-/** Compares the numbers of permits between instances. */
+/** Compares permit limits between instances. */
 @NullMarked
 package io.coordination.spring.permits;
 

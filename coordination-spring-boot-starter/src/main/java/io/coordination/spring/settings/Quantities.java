@@ -14,12 +14,12 @@ import org.springframework.boot.convert.DurationStyle;
 import org.springframework.util.unit.DataSize;
 
 /**
- * Reads durations, sizes and numbers. Each method throws {@link IllegalArgumentException} for a text that it cannot read. The message begins with that text, and has
- * a valid example.
+ * Parses durations, sizes and numbers. Each method throws an {@link IllegalArgumentException} for text that it cannot
+ * parse. The message starts with that text and includes a valid example.
  */
 public final class Quantities {
 
-    /** Refuses 1.500, which is 1500 in many countries. */
+    /** Rejects values such as 1.500, which means 1500 in many countries. */
     private static final Pattern PART =
             Pattern.compile("\\G(?![1-9]\\d{0,2}\\.\\d{3}(?!\\d))(\\d+(?:\\.\\d+)?|\\.\\d+) *([a-zµ]+) *");
 
@@ -40,11 +40,14 @@ public final class Quantities {
 
     private Quantities() {}
 
-    /** Reads Spring Boot's forms, and others such as {@code 30 s}, {@code 5 minutes}, {@code 1.5s} and {@code 1m30s}. */
+    /**
+     * Parses Spring Boot's duration formats, and others such as {@code 30 s}, {@code 5 minutes}, {@code 1.5s} and
+     * {@code 1m30s}.
+     */
     public static Duration duration(String text) {
         String plain = plain(text);
         if (isWithoutUnit(plain)) {
-            throw refused(text, "has no unit. Write " + plain + "s, or " + plain + "ms if that is meant.");
+            throw refused(text, "has no unit. Write " + plain + "s, or " + plain + "ms if you mean milliseconds.");
         }
         try {
             return DurationStyle.detectAndParse(plain);
@@ -57,12 +60,18 @@ public final class Quantities {
         }
     }
 
-    /** Spring Boot would read 10 as milliseconds; the author of a lease of 10 means seconds. */
+    /**
+     * Returns whether a duration lacks a unit. Spring Boot would read 10 as milliseconds, but a lease of 10 is usually
+     * meant as seconds.
+     */
     public static boolean isWithoutUnit(String duration) {
         return duration.matches("\\+?0*[1-9]\\d*");
     }
 
-    /** Reads forms such as {@code 16MB}, {@code 16 mb}, {@code 16Mi} and {@code 1.5M}. A kilobyte has 1024 bytes, as in Spring. */
+    /**
+     * Parses sizes such as {@code 16MB}, {@code 16 mb}, {@code 16Mi} and {@code 1.5M}. As in Spring, a kilobyte is 1024
+     * bytes.
+     */
     public static DataSize size(String text) {
         Long bytes = sum(plain(text), BYTES);
         if (bytes == null) {
@@ -71,7 +80,7 @@ public final class Quantities {
         return DataSize.ofBytes(bytes);
     }
 
-    /** Also reads {@code 10_000}, as YAML does. */
+    /** Parses an integer. Like YAML, it accepts underscores, as in {@code 10_000}. */
     public static int number(String text) {
         String plain = plain(text);
         if (!WHOLE_NUMBER.matcher(plain).matches()) {
@@ -84,7 +93,10 @@ public final class Quantities {
         return number.intValue();
     }
 
-    /** Null unless the text consists of numbers with units, from the largest unit to the smallest, and their sum fits a long. */
+    /**
+     * Returns the sum of the parts, or null unless the text consists of numbers with units in descending order and the
+     * sum fits into a long.
+     */
     private static @Nullable Long sum(String text, Map<String, Long> units) {
         Matcher part = PART.matcher(text.toLowerCase(Locale.ROOT));
         BigDecimal sum = BigDecimal.ZERO;
@@ -103,7 +115,7 @@ public final class Quantities {
         return null;
     }
 
-    /** Text that is copied from a page may have spaces that do not break. */
+    /** Text copied from a web page may contain non-breaking spaces. */
     private static String plain(String text) {
         return text.replaceAll("\\h", " ").strip();
     }

@@ -6,22 +6,22 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The entries of a map of properties that only environment variables name. A variable cannot tell {@code send-invoices} from {@code sendInvoices}, so its entry
- * applies to each name with the same letters and digits.
+ * The entries of a property map that are defined only by environment variables. A variable name cannot distinguish
+ * {@code send-invoices} from {@code sendInvoices}, so its entry applies to every name with the same letters and digits.
  *
- * @param byLetters by the {@link #letters} of the entry
+ * @param byLetters the variables, keyed by the {@link #letters} of their entry
  */
 public record VariableNames(Map<String, Variable> byLetters) {
 
     public static final VariableNames NONE = new VariableNames(Map.of());
 
     /**
-     * @param name such as {@code COORDINATION_LOCKS_NAMES_SEND_INVOICES_LEASE}
+     * @param name the variable name, such as {@code COORDINATION_LOCKS_NAMES_SEND_INVOICES_LEASE}
      * @param entry the key in the map, such as {@code send-invoices}
      */
     public record Variable(String name, String entry) {
 
-        /** {@return those of the names to which the entry applies, sorted} */
+        /** {@return the given names to which the entry applies, sorted} */
         public List<String> fitting(Collection<String> names) {
             return names.stream()
                     .filter(each -> letters(each).equals(letters(entry)))
@@ -35,7 +35,7 @@ public record VariableNames(Map<String, Variable> byLetters) {
         byLetters = Map.copyOf(byLetters);
     }
 
-    /** {@return the letters and digits of a name, in capitals} */
+    /** {@return the letters and digits of a name, in upper case} */
     public static String letters(String name) {
         StringBuilder letters = new StringBuilder(name.length());
         name.toUpperCase(Locale.ROOT)
@@ -45,18 +45,17 @@ public record VariableNames(Map<String, Variable> byLetters) {
         return letters.toString();
     }
 
-    /** {@return the key under which the map has the settings for a name, if it has any} */
+    /** {@return the map key under which the settings for a name are stored, if there are any} */
     public String entryFor(String name) {
         Variable variable = byLetters.isEmpty() ? null : byLetters.get(letters(name));
         return variable == null ? name : variable.entry();
     }
 
-    /** {@return a problem for each variable that fits several of the names} */
+    /** {@return an error message for each variable that matches more than one of the names} */
     public List<String> ambiguities(Collection<String> names) {
         return byLetters.values().stream()
                 .filter(variable -> variable.fitting(names).size() > 1)
-                .map(variable -> "The environment variable " + variable.name() + " fits several names: "
-                        + variable.fitting(names) + ". Give the one that you mean an entry in a configuration file.")
+                .map(variable -> "The environment variable " + variable.name() + " matches several names: " + variable.fitting(names) + ". Add an entry for the intended name to a configuration file.")
                 .sorted()
                 .toList();
     }

@@ -1,4 +1,4 @@
-/** Reads settings as people type them, in properties, environment variables and annotations. */
+/** Parses user-supplied settings from properties, environment variables and annotations. */
 @NullMarked
 package io.coordination.spring.settings;
 

@@ -7,7 +7,10 @@ import io.coordination.operation.OperationSurroundings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Combines several surroundings, the outermost first. If one fails, the others are left nevertheless. */
+/**
+ * Combines several {@link OperationSurroundings}, outermost first. If one of them fails, the scopes of the others are
+ * still closed.
+ */
 public final class LayeredSurroundings implements OperationSurroundings {
 
     private final OperationSurroundings[] layers;
@@ -78,7 +81,10 @@ public final class LayeredSurroundings implements OperationSurroundings {
             }
         }
 
-        /** Leaves the inner ones first. Returns all failures, {@code before} included. */
+        /**
+         * Closes the scopes, innermost first. Returns all failures combined into one exception, including
+         * {@code earlierFailure}.
+         */
         private static @Nullable RuntimeException leave(Scope[] entered, int count, @Nullable RuntimeException before) {
             RuntimeException failure = before;
             for (int i = count - 1; i >= 0; i--) {

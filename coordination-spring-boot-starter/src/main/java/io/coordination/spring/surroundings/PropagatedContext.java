@@ -6,8 +6,8 @@ import io.micrometer.context.ContextSnapshot;
 import io.micrometer.context.ContextSnapshotFactory;
 
 /**
- * Copies thread-locals from the thread that submits an operation to the threads that run it, as far as Micrometer's context propagation knows them. Thread-locals
- * that the submitter does not have are cleared.
+ * Propagates the thread-locals registered with Micrometer's context propagation from the thread that submits an
+ * operation to the threads that run it. Thread-locals that are not set on the submitting thread are cleared.
  */
 public final class PropagatedContext implements OperationSurroundings {
 

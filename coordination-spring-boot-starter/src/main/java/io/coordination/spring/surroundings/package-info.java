@@ -1,4 +1,4 @@
-/** The context in which the code of an operation runs: thread-locals of its submitter, and keys for the log. */
+/** The context in which an operation runs: the thread-locals of the submitting thread, and MDC keys for logging. */
 @NullMarked
 package io.coordination.spring.surroundings;
 

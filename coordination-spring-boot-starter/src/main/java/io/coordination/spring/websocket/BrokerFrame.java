@@ -13,7 +13,10 @@ import org.springframework.messaging.simp.SimpMessageType;
 import org.springframework.messaging.support.MessageBuilder;
 import org.springframework.util.MimeType;
 
-/** A message for the simple broker as bytes: its payload, the headers that browsers see, and plain values that selectors may read. */
+/**
+ * The binary form of a message for the simple broker: its payload, the headers that browsers see, and simple values
+ * that selectors may read.
+ */
 final class BrokerFrame extends WireReader {
     static final int LONGEST = 1 << 20;
 
@@ -55,7 +58,7 @@ final class BrokerFrame extends WireReader {
         }
     }
 
-    /** The result is always a MESSAGE, whatever the headers say. */
+    /** The result is always of type MESSAGE, regardless of the headers. */
     static Message<byte[]> read(byte[] bytes) throws MalformedMessageException {
         BrokerFrame from = new BrokerFrame(bytes);
         byte[] payload = from.bytes(LONGEST);

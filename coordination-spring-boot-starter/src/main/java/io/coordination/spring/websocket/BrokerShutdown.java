@@ -13,7 +13,10 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.web.socket.messaging.SubProtocolWebSocketHandler;
 
-/** Lets the last frames of a closing application reach the other instances. Each step blocks for a bounded time. Internal. */
+/**
+ * Ensures that the last frames sent during shutdown reach the other instances. Each step blocks for a bounded time. For
+ * internal use only.
+ */
 public final class BrokerShutdown {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.websocket");
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -21,14 +24,14 @@ public final class BrokerShutdown {
 
     private final ListableBeanFactory beans;
 
-    /** Looks its beans up at the shutdown. */
+    /** Creates an instance that looks up its beans at shutdown. */
     public BrokerShutdown(ListableBeanFactory beans) {
         this.beans = beans;
     }
 
     /**
-     * Closes the sessions of browsers, which Spring does only after the links have closed. Then waits for the tasks that this has added
-     * to thread pools, such as {@code @Async} listeners of the disconnect.
+     * Closes the browser sessions, which Spring would do only after the links have closed. Then waits for the tasks
+     * that closing them has submitted to thread pools, such as {@code @Async} disconnect listeners.
      */
     public void closeSessions() {
         Map<String, Integer> before = unfinishedTasks();
@@ -37,7 +40,7 @@ public final class BrokerShutdown {
                 .forEach(SubProtocolWebSocketHandler::stop);
         if (!Polling.until(deadline(), () -> busierThan(before).isEmpty())) {
             log.warn(
-                    "The executors {} are still busy {} s after the sessions of browsers were closed. Frames that their tasks send later may not reach other instances. Keep listeners of SessionDisconnectEvent short.",
+                    "The executors {} are still busy {} s after the browser sessions were closed." + " Frames that their tasks send later may not reach other instances." + " Keep listeners of SessionDisconnectEvent short.",
                     busierThan(before),
                     TIMEOUT.toSeconds());
         }
@@ -48,7 +51,7 @@ public final class BrokerShutdown {
         if (!Polling.until(
                 deadline(), () -> unfinishedTasks().getOrDefault(BROKER_EXECUTOR, 0) == 0 && !hasQueued(channel))) {
             log.warn(
-                    "Frames for the browsers of other instances are still queued after {} s. This instance stops now, and they may be lost. Check whether another instance or the store is slow.",
+                    "Frames for the browsers of other instances are still queued after {} s." + " This instance is stopping anyway, so they may be lost." + " Check whether another instance or the store is slow.",
                     TIMEOUT.toSeconds());
         }
     }
@@ -64,7 +67,7 @@ public final class BrokerShutdown {
                 .toList();
     }
 
-    /** By the name of the bean. */
+    /** Returns the number of unfinished tasks by executor bean name. */
     private Map<String, Integer> unfinishedTasks() {
         Map<String, Integer> tasks = new HashMap<>();
         beans.getBeansOfType(ThreadPoolTaskExecutor.class, false, false)

@@ -16,28 +16,32 @@ import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
 import org.springframework.messaging.support.MessageBuilder;
 
 /**
- * Warns once of each listener that sends to one destination from two instances for the same message. It compares the frames that reach
- * this broker, so a listener that sends on only one instance causes no warning. Safe for any thread.
+ * Logs one warning for each listener that sends to the same destination from two instances for the same message. It
+ * compares the frames that reach this broker, so a listener that sends on only one instance causes no warning.
+ * Thread-safe.
  */
 final class DuplicateWarnings {
     private static final Logger log = SanitizingLogger.named("io.coordination.websocket");
     private static final String LISTENER = "coordinationListener";
     private static final String MESSAGE = "coordinationMessage";
 
-    /** For the remembered frames, and for the listeners. */
+    /** The maximum number of tracked frames, and of listeners to warn about. */
     private static final int MAXIMUM_ENTRIES = 1_000;
 
-    /** For the three texts of a {@link Cause} together. */
+    /** The maximum combined length of the three strings of a {@link Cause}. */
     private static final int MAXIMUM_CHARACTERS = 1_024;
 
     private record Cause(String listener, String message, String destination) {}
 
-    /** The first sender of the latest frames; empty for this instance. */
+    /** The first sender of each recent frame, or empty if it was this instance. */
     private final Map<Cause, Optional<ProcessId>> senders = new LinkedHashMap<>();
 
     private final Set<String> warned = new HashSet<>();
 
-    /** Adds headers that name the listener and its message, if the calling thread is in one. Browsers do not see them. */
+    /**
+     * Adds headers that identify the listener and its message, if the calling thread is running a listener. Browsers do
+     * not see these headers.
+     */
     static Message<?> withCause(Message<?> frame) {
         RunningListener listener = RunningListener.current();
         if (listener == null || frame.getHeaders().containsKey(LISTENER)) {
@@ -49,7 +53,7 @@ final class DuplicateWarnings {
         return MessageBuilder.createMessage(frame.getPayload(), headers.getMessageHeaders());
     }
 
-    /** @param sender null for this instance */
+    /** @param sender the sending process, or null for this instance */
     void check(MessageHeaders headers, @Nullable ProcessId sender) {
         if (headers.get(LISTENER) instanceof String listener
                 && headers.get(MESSAGE) instanceof String message

@@ -22,7 +22,10 @@ import org.springframework.messaging.Message;
 import org.springframework.messaging.MessageHandler;
 import org.springframework.messaging.MessageHeaders;
 
-/** Carries frames to the brokers of other instances, large ones in parts. Never waits for them: a frame without room is dropped. */
+/**
+ * Forwards frames to the brokers of other instances, splitting large frames into parts. Never blocks on a receiver: a
+ * frame that exceeds the available capacity is dropped.
+ */
 final class FrameForwarder {
     private static final Logger log = SanitizingLogger.named("io.coordination.websocket");
     private static final Destination DESTINATION = new Destination("browser-frames");
@@ -44,7 +47,7 @@ final class FrameForwarder {
 
     private long largeFrames;
 
-    // In the queue
+    // Accessed only from the queue's thread
     private final Map<ProcessId, Partial> partial = new HashMap<>();
 
     FrameForwarder(Channel channel, MessageHandler broker) {
@@ -55,7 +58,7 @@ final class FrameForwarder {
     void start() {
         channel.receive(DESTINATION, (from, body) -> {
             if (!queue.offer(from, body, this::take)) {
-                drop("the broker here is too slow for " + from + ".");
+                drop("the local broker cannot keep up with " + from + ".");
             }
         });
         Channel.Subscription unused = channel.watch(change -> queue.execute(() -> partial.remove(change.unlinked())));
@@ -66,7 +69,7 @@ final class FrameForwarder {
         try {
             frame = BrokerFrame.write(payload, headers);
         } catch (IllegalArgumentException tooLarge) {
-            to.forEach(each -> drop("it has more than 1 MiB."));
+            to.forEach(each -> drop("it is larger than 1 MiB."));
             return;
         }
         if (frame.length <= PART) {
@@ -94,7 +97,7 @@ final class FrameForwarder {
             if (parts.stream().allMatch(part -> channel.send(process.nodeId(), Lane.DATA, DESTINATION, part))) {
                 sent.increment();
             } else {
-                drop(process + " is slow, or not linked.");
+                drop(process + " is too slow or not linked.");
             }
         }
     }
@@ -121,7 +124,7 @@ final class FrameForwarder {
         received.increment();
         Message<byte[]> frame = BrokerFrame.read(bytes);
         duplicates.check(frame.getHeaders(), from);
-        // Not through the channel of the broker, where it would be forwarded again
+        // Bypass the broker channel, which would forward the frame again
         broker.handleMessage(frame);
     }
 
@@ -129,7 +132,7 @@ final class FrameForwarder {
         dropped.increment();
         if (!hasWarned.getAndSet(true)) {
             log.warn(
-                    "A frame for browsers is lost between instances: {} Watch the meter coordination.websocket.frames for more.",
+                    "A frame for browsers was lost between instances: {} See the meter" + " coordination.websocket.frames for further losses.",
                     why);
         }
     }

@@ -7,7 +7,8 @@ import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
 import org.springframework.messaging.support.MessageBuilder;
 
 /**
- * Sends a frame only to the browsers of this instance, although the broker spans instances. Use it in code that every instance runs, such
+ * Sends a frame only to the browsers of this instance, even if the broker spans instances. Use it in code that every
+ * instance runs, such
  * as a {@code @CausalListener}. Each browser then gets the frame once, from its own instance.
  *
  * <pre>{@code
@@ -18,7 +19,10 @@ import org.springframework.messaging.support.MessageBuilder;
 public final class LocalBrowsers {
     private static final String HEADER = "coordinationLocalOnly";
 
-    /** Marks a message with a header that browsers neither see nor can set. Safe for any thread. Has no effect on a broker that does not span instances. */
+    /**
+     * Marks a message with a header that browsers can neither see nor set. Thread-safe. Has no effect on a broker that
+     * does not span instances.
+     */
     public static final MessagePostProcessor ONLY = LocalBrowsers::mark;
 
     private LocalBrowsers() {}

@@ -4,16 +4,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Blocks a thread at the start or the stop of the application until a condition holds. */
+/** Blocks a thread during application startup or shutdown until a condition holds. */
 final class Polling {
     private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(10);
 
     private Polling() {}
 
     /**
-     * Returns false if the deadline has passed first, or the thread is interrupted.
+     * Waits for the condition. Returns false if the deadline passes first or the thread is interrupted.
      *
-     * @param deadline on the scale of {@link System#nanoTime}
+     * @param deadline a {@link System#nanoTime} value
      */
     static boolean until(long deadline, BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {

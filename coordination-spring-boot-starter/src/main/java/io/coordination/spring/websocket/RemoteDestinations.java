@@ -7,7 +7,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.springframework.util.PathMatcher;
 
-/** The destinations and patterns to which browsers of other instances have subscribed. One thread writes, any reads. */
+/**
+ * The destinations and patterns to which browsers on other instances have subscribed. Written by a single thread, and
+ * readable by any thread.
+ */
 final class RemoteDestinations {
     private final PathMatcher matcher;
     private final Map<String, List<ProcessId>> exact = new ConcurrentHashMap<>();
@@ -44,7 +47,7 @@ final class RemoteDestinations {
         try {
             return matcher.match(pattern, destination);
         } catch (IllegalArgumentException noPattern) {
-            // A browser has chosen it, and must not stop the frames of others
+            // The pattern comes from a browser, and must not block frames for other browsers
             return false;
         }
     }

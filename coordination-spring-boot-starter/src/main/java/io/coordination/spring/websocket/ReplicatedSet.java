@@ -15,24 +15,28 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Keeps a copy of this process's facts at each other process, over a channel that may lose messages. Changes go in numbered batches. A
- * receiver that misses one asks for all facts again. Pure; not safe for several threads.
+ * Replicates this process's set of facts to every other process, over a channel that may lose messages. Changes are
+ * sent in numbered batches, and a receiver that misses a batch requests all facts again. Performs no I/O itself and is
+ * not thread-safe.
  */
 final class ReplicatedSet {
-    /** The most characters in all words of a fact. */
+    /** The maximum total number of characters in the words of a fact. */
     static final int LONGEST_FACT = 4_096;
 
     static final int MOST_FACTS = 500_000;
     private static final int MOST_WORDS = 4;
 
-    /** A batch is cut only after it has more bytes. So a shorter one tells the receiver that no changes wait. */
+    /**
+     * A batch is split only after it exceeds this size, so a smaller batch signals to the receiver that no changes are
+     * pending.
+     */
     private static final int BATCH_BYTES = 32 << 10;
 
-    /** In place of the number of a batch: asks for all facts. */
+    /** Sent instead of a batch number to request all facts. */
     private static final long AGAIN = -1;
 
     interface Outlet {
-        /** Returns false if there is no room now. */
+        /** Returns false if the channel currently has no capacity. */
         boolean send(ProcessId to, Body body);
 
         void added(ProcessId owner, List<String> fact);
@@ -41,12 +45,15 @@ final class ReplicatedSet {
     }
 
     private static final class Other {
-        /** Own facts whose addition or removal it has not been sent yet. */
+        /** The local facts whose addition or removal has not been sent to the remote process yet. */
         final Set<List<String>> unsent = new LinkedHashSet<>();
 
         final Set<List<String>> facts = new HashSet<>();
 
-        /** Its earlier facts that have not come again since it began again. They stay until all have come, so that no frame misses them. */
+        /**
+         * The facts of the remote process that have not been received again since a resync started. They are kept until
+         * the resync completes, so that no frame misses its subscribers.
+         */
         final Set<List<String>> unconfirmed = new HashSet<>();
 
         long nextOut;
@@ -54,7 +61,7 @@ final class ReplicatedSet {
         boolean hasAsked;
         boolean hasSentAll;
 
-        /** Whether the last batch for it was full, so that a shorter one must follow. */
+        /** Whether the last batch sent to the remote process was full, so that a smaller one must follow. */
         boolean expectsMore;
 
         /** Whether the next batch replaces all earlier ones. */
@@ -69,14 +76,14 @@ final class ReplicatedSet {
     private final Set<List<String>> own = new LinkedHashSet<>();
     private final Map<ProcessId, Other> others = new LinkedHashMap<>();
 
-    /** Numbers never repeat, also for a process that was gone and comes back. */
+    /** Ensures that batch numbers never repeat, even for a process that leaves and returns. */
     private long batches;
 
     ReplicatedSet(Outlet outlet) {
         this.outlet = outlet;
     }
 
-    /** Returns false if the fact is too long, or there are too many. To be followed by {@link #flush}. */
+    /** Adds a fact. Returns false if it is too long or there are too many facts. Must be followed by {@link #flush}. */
     boolean add(List<String> fact) {
         boolean fits = own.size() < MOST_FACTS
                 && fact.stream().mapToInt(String::length).sum() <= LONGEST_FACT;
@@ -92,7 +99,7 @@ final class ReplicatedSet {
         }
     }
 
-    /** A change and its opposite cancel out, which bounds what waits for a slow process. */
+    /** A change and its inverse cancel out, which bounds the backlog for a slow process. */
     private void toggle(List<String> fact) {
         for (Other other : others.values()) {
             if (!other.unsent.remove(fact)) {
@@ -127,7 +134,7 @@ final class ReplicatedSet {
         });
     }
 
-    /** Sends a batch also if nothing has changed, so that the loss of the last one shows. */
+    /** Sends a batch even if nothing has changed, so that the receiver can detect the loss of the previous one. */
     void beat() {
         others.forEach((process, other) -> {
             other.hasAsked = false;
@@ -190,13 +197,13 @@ final class ReplicatedSet {
         }
     }
 
-    /** Whether all facts that a process had when it linked have arrived. */
+    /** Whether all facts that a process had when it was linked have been received. */
     boolean hasAllOf(ProcessId process) {
         Other other = others.get(process);
         return other != null && other.hasSentAll;
     }
 
-    /** Asks a process for all facts, unless its batches arrive. */
+    /** Requests all facts from a process, unless its batches are already arriving. */
     void askIfSilent(ProcessId process) {
         Other other = others.get(process);
         if (other != null && other.nextIn == 0) {

@@ -10,7 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 
-/** Runs tasks one after another on a thread of its own, and bounds the bytes of messages that wait for it. */
+/** Runs tasks sequentially on a dedicated thread, and limits the total size of the queued messages. */
 final class SerialQueue {
     private static final Logger log = SanitizingLogger.named("io.coordination.websocket");
     private static final int MOST_BYTES = 16 << 20;
@@ -27,18 +27,18 @@ final class SerialQueue {
         thread.execute(task);
     }
 
-    /** Returns false if there is no room, and the message is dropped. */
+    /** Queues a message. Returns false and drops the message if the queue is full. */
     boolean offer(ProcessId from, Body body, Channel.Receiver receiver) {
         if (!room.tryAcquire(body.length() + OVERHEAD)) {
             return false;
         }
-        // A part of an array would keep all of it
+        // Copy the body, because a slice would retain the whole array
         Body own = Body.of(body.bytes());
         thread.execute(() -> {
             try {
                 receiver.received(from, own);
             } catch (MalformedMessageException | RuntimeException failure) {
-                log.warn("A message of {} for the broker is dropped.", from, failure);
+                log.warn("Dropping a broker message from {}.", from, failure);
             } finally {
                 room.release(own.length() + OVERHEAD);
             }

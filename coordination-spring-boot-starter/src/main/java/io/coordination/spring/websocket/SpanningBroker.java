@@ -21,14 +21,17 @@ import org.springframework.messaging.support.InterceptableChannel;
 import org.springframework.util.AntPathMatcher;
 
 /**
- * Watches what the simple broker has handled, after all checks of the application, and repeats its messages at the instances that have
- * subscribers. Safe for any thread.
+ * Observes the messages that the simple broker has handled, after all of the application's checks, and forwards them to
+ * the instances that have subscribers. Thread-safe.
  */
 public final class SpanningBroker implements ExecutorChannelInterceptor {
-    /** Finds the bean without loading this class, which needs optional libraries. */
+    /** The bean name, for looking up the bean without loading this class, which requires optional libraries. */
     public static final String BEAN_NAME = "coordinationSpanningBroker";
 
-    /** A link through the mailbox table takes up to 2 s until the other copy notices this one, and then a handshake. */
+    /**
+     * A link through the mailbox table needs up to 2 s for the other instance to discover this one, followed by a
+     * handshake.
+     */
     private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
 
     private final SimpleBrokerMessageHandler broker;
@@ -36,10 +39,13 @@ public final class SpanningBroker implements ExecutorChannelInterceptor {
     private final FrameForwarder frames;
     private final SubscriptionWait subscriptionWait;
 
-    /** Counts since the start: frames for other instances, and subscriptions that these were not told of. */
+    /**
+     * Counts since startup: the frames exchanged with other instances, and the subscriptions that could not be
+     * announced to them.
+     */
     public record Counts(long sent, long received, long dropped, long refusedSubscriptions) {}
 
-    /** Does nothing before {@link #start}. */
+    /** Creates an instance that is inactive until {@link #start} is called. */
     public SpanningBroker(SimpleBrokerMessageHandler broker, SpanningUserRegistry users, Channel channel) {
         this.broker = broker;
         this.subscriptions = new Subscriptions(
@@ -52,7 +58,7 @@ public final class SpanningBroker implements ExecutorChannelInterceptor {
         this.subscriptionWait = new SubscriptionWait(channel, subscriptions::hasAllOf, START_TIMEOUT);
     }
 
-    /** To be called before the channel starts. */
+    /** Starts forwarding. Must be called before the channel starts. */
     public void start(TimeSource time, Scheduler scheduler) {
         subscriptions.start(time, scheduler);
         frames.start();
@@ -60,17 +66,20 @@ public final class SpanningBroker implements ExecutorChannelInterceptor {
         ((InterceptableChannel) broker.getBrokerChannel()).addInterceptor(this);
     }
 
-    /** To be called after the channel has started. For up to 5 s from now, senders wait until the subscriptions of the other instances are known. */
+    /**
+     * Makes senders wait until the subscriptions of the other instances are known, for at most 5 s from now. Must be
+     * called after the channel has started.
+     */
     public void expectSubscriptions() {
         subscriptionWait.begin();
     }
 
-    /** Blocks as a sender does after {@link #expectSubscriptions}. Logs a warning if the time runs out. */
+    /** Blocks in the same way as a sender after {@link #expectSubscriptions}. Logs a warning on timeout. */
     public void awaitSubscriptions() {
         subscriptionWait.await();
     }
 
-    /** {@return the counts since the start} */
+    /** {@return the counts since startup} */
     public Counts counts() {
         return new Counts(frames.sent.sum(), frames.received.sum(), frames.dropped.sum(), subscriptions.refused.sum());
     }
@@ -83,7 +92,8 @@ public final class SpanningBroker implements ExecutorChannelInterceptor {
                 || LocalBrowsers.isMarked(headers)) {
             return message;
         }
-        // Listeners and leaders send before the application is ready. Spring looks the user up only after this call.
+        // Listeners and leaders may send before the application is ready. Spring resolves the user only after this
+        // call.
         subscriptionWait.await();
         return DuplicateWarnings.withCause(message);
     }

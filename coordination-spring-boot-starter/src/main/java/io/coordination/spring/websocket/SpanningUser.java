@@ -12,15 +12,16 @@ import org.springframework.messaging.simp.user.SimpSession;
 import org.springframework.messaging.simp.user.SimpSubscription;
 import org.springframework.messaging.simp.user.SimpUser;
 
-/** A user with sessions on other instances, at one moment. */
+/** A snapshot of a user who has sessions on other instances. */
 final class SpanningUser implements SimpUser {
     private final String name;
     private final @Nullable Principal principal;
     private final Map<String, SimpSession> sessions = new HashMap<>();
 
     /**
-     * @param local null if the user has no session here
-     * @param facts of other instances: user and session, or these with the id and the destination of a subscription
+     * @param local the local user, or null if the user has no session on this instance
+     * @param facts the facts from other instances. Each contains a user and a session, optionally followed by the id
+     *     and destination of a subscription
      */
     SpanningUser(String name, @Nullable SimpUser local, Stream<List<String>> facts) {
         this.name = name;

@@ -22,7 +22,9 @@ import org.springframework.messaging.simp.user.SimpUser;
 import org.springframework.messaging.simp.user.SimpUserRegistry;
 import org.springframework.web.socket.messaging.AbstractSubProtocolEvent;
 
-/** The users of this instance and of all others. Takes the place of the application's registry. Safe for any thread. */
+/**
+ * A registry of the users of this instance and all other instances. Replaces the application's registry. Thread-safe.
+ */
 public final class SpanningUserRegistry implements SimpUserRegistry, SmartApplicationListener {
     private record Fact(ProcessId owner, List<String> words) {}
 
@@ -30,10 +32,10 @@ public final class SpanningUserRegistry implements SimpUserRegistry, SmartApplic
     private final SmartApplicationListener localEvents;
     private final Map<String, Set<Fact>> remote = new ConcurrentHashMap<>();
 
-    /** Is told the name of the user and the id of a session here that has changed. */
+    /** Called with the user name and the session id when a local session changes. */
     volatile BiConsumer<String, String> onChange = (user, session) -> {};
 
-    /** Both are the registry of this instance. */
+    /** Creates a registry. Both arguments must refer to the local registry of this instance. */
     public SpanningUserRegistry(SimpUserRegistry local, SmartApplicationListener localEvents) {
         this.local = local;
         this.localEvents = localEvents;
@@ -66,7 +68,10 @@ public final class SpanningUserRegistry implements SimpUserRegistry, SmartApplic
         }
     }
 
-    /** The facts from which others make a {@link SpanningUser}; none if the session has ended. */
+    /**
+     * Returns the facts from which other instances build a {@link SpanningUser}, or an empty set if the session has
+     * ended.
+     */
     Set<List<String>> factsOf(String name, String id) {
         SimpUser user = local.getUser(name);
         SimpSession session = user == null ? null : user.getSession(id);

@@ -12,11 +12,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 
-/** Blocks the threads of a new instance until it has the subscriptions of the others. All threads share one deadline. */
+/**
+ * Blocks the threads of a new instance until it has received the subscriptions of the other instances. All threads
+ * share one deadline.
+ */
 final class SubscriptionWait {
     private static final Logger log = SanitizingLogger.named("io.coordination.websocket");
 
-    /** An instance that names its receivers names this one. Release 0.2 names none. */
+    /** Every instance that announces its receivers announces this destination. Version 0.2 announces none. */
     private static final Destination MESSAGES = new Destination("messages");
 
     private final Channel channel;
@@ -36,7 +39,7 @@ final class SubscriptionWait {
         isWaiting.set(true);
     }
 
-    /** Returns at once before {@link #begin}, and after the wait has ended for any thread. */
+    /** Returns immediately before {@link #begin} is called, and once the wait has ended for any thread. */
     void await() {
         if (!isWaiting.get()) {
             return;
@@ -49,20 +52,20 @@ final class SubscriptionWait {
                     .map(Member::node)
                     .toList();
             log.warn(
-                    "This instance has not received the subscriptions of {} within {} s. It starts now, and its frames reach their browsers only after it has. If these instances run, see /actuator/coordination for their links.",
+                    "This instance has not received the subscriptions of {} within {} s." + " It is starting anyway, but its frames will not reach their browsers until the" + " subscriptions arrive. If these instances are running, check their links at" + " /actuator/coordination.",
                     missing.isEmpty() ? "the other instances" : missing,
                     timeout.toSeconds());
         }
     }
 
     private boolean isComplete() {
-        // Read first: a link that opens in between is then among the members
+        // Read this first, so that a link that opens in between is included in the members
         boolean expectsLinks = channel instanceof PeerChannel links && links.expectsLinks();
         List<Member> members = channel.members();
         if (!expectsLinks) {
             return members.stream().filter(member -> member.linked() != null).noneMatch(this::isMissing);
         }
-        // A copy has no members before it has read the registry
+        // With discovery, there are no members until the registry has been read
         return !members.isEmpty() && members.stream().noneMatch(this::isMissing);
     }
 

@@ -21,12 +21,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import org.springframework.util.PathMatcher;
 
-/** Tells other instances of the destinations and users here, and learns theirs. A fact of one word is a destination. */
+/**
+ * Announces the local destinations and users to other instances, and receives those of the other instances. A fact with
+ * a single word is a destination.
+ */
 final class Subscriptions implements ReplicatedSet.Outlet {
     static final Destination DESTINATION = new Destination("browser-subscriptions");
     private static final long BEAT = Duration.ofSeconds(2).toNanos();
 
-    /** The first batch is lost if a better link replaces the first one. The next beat would show that only later. */
+    /**
+     * The first batch is lost if a better link replaces the initial one. This timeout detects the loss earlier than the
+     * next heartbeat.
+     */
     private static final long FIRST_BATCH_TIMEOUT = Duration.ofMillis(500).toNanos();
 
     final RemoteDestinations remote;
@@ -36,7 +42,7 @@ final class Subscriptions implements ReplicatedSet.Outlet {
     private final SerialQueue queue = new SerialQueue("coordination-subscriptions");
     private final Set<ProcessId> complete = ConcurrentHashMap.newKeySet();
 
-    // In the queue
+    // Accessed only from the queue's thread
     private final ReplicatedSet facts = new ReplicatedSet(this);
     private final Map<String, Map<String, Set<String>>> destinationsBySession = new HashMap<>();
     private final Map<String, Integer> subscribers = new HashMap<>();
@@ -52,7 +58,7 @@ final class Subscriptions implements ReplicatedSet.Outlet {
     /** Runs until the scheduler is closed. */
     void start(TimeSource time, Scheduler scheduler) {
         users.onChange = (user, session) -> change(() -> update(user, session));
-        // A dropped batch is asked for again
+        // A dropped batch is requested again
         channel.receive(
                 DESTINATION,
                 (from, body) -> queue.offer(from, body, (sender, batch) -> {
@@ -77,14 +83,14 @@ final class Subscriptions implements ReplicatedSet.Outlet {
                 .ringNoLaterThan(time.nanos() + BEAT);
     }
 
-    /** Whether all destinations and users that a process had when it linked have arrived. */
+    /** Whether all destinations and users that a process had when it was linked have been received. */
     boolean hasAllOf(ProcessId process) {
         return complete.contains(process);
     }
 
     /**
-     * One id may have two destinations: a user destination, and Spring's translation of it. The broker keeps one of them, depending on
-     * its prefixes and on the order of its threads. Both are announced.
+     * A subscription id may have two destinations: a user destination and Spring's translation of it. Which one the
+     * broker keeps depends on its prefixes and on thread timing, so both are announced.
      */
     void subscribed(String session, String id, String destination) {
         change(() -> {
@@ -151,7 +157,7 @@ final class Subscriptions implements ReplicatedSet.Outlet {
         }
     }
 
-    /** Changes that wait together are sent together. */
+    /** Queues a change. Changes that are queued together are sent in one flush. */
     private void change(Runnable change) {
         queue.execute(() -> {
             change.run();
