@@ -146,7 +146,7 @@ final class Dialer {
 
         void begin(InetAddress address) {
             if (loop.isClosed()) {
-                end("this process takes part no more: its transport is closed");
+                end("this instance no longer takes part in coordination: its transport is closed");
                 return;
             }
             try {
