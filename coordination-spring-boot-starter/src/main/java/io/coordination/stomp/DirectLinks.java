@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A {@link StompTransport} that finds its own addresses. */
+/** A {@link StompTransport} that detects its own addresses. */
 public final class DirectLinks implements DirectTransport {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
     private static final int HIGHEST_PORT = 65_535;
@@ -22,22 +22,25 @@ public final class DirectLinks implements DirectTransport {
     private volatile List<URI> addresses = List.of();
 
     /**
-     * Does nothing before {@link #listen}.
+     * Creates the links, which stay inactive until {@link #listen} is called.
      *
-     * @param transport null if this process neither listens nor dials
-     * @param advertised the host, perhaps with a port, that others dial; null to find it
+     * @param transport null if this instance neither listens nor dials
+     * @param advertised the host, optionally with a port, that other instances dial; null to detect it
      */
     public DirectLinks(@Nullable StompTransport transport, @Nullable String advertised) {
         this.transport = transport;
         this.advertised = advertised;
     }
 
-    /** {@return an advertised host or host:port as an address} Throws {@link IllegalArgumentException} if it is none. */
+    /**
+     * {@return the address for an advertised host or host:port} Throws {@link IllegalArgumentException} if the value is
+     * neither.
+     */
     public static URI parse(String advertised) {
         boolean isBareIpv6 = advertised.matches("[0-9a-fA-F]*:[0-9a-fA-F]*:[0-9a-fA-F:.]*");
         URI address = URI.create("//" + (isBareIpv6 ? "[" + advertised + "]" : advertised));
         if (address.getHost() == null || address.getPort() > HIGHEST_PORT || !advertised.matches("[^/?#@]{1,260}")) {
-            throw new IllegalArgumentException("It is a host, or host:port, but was \"" + advertised + "\".");
+            throw new IllegalArgumentException("The advertised address must be a host, or host:port, but was \"" + advertised + "\".");
         }
         return address;
     }
@@ -58,7 +61,7 @@ public final class DirectLinks implements DirectTransport {
         addresses = hosts(given, transport.settings.address()).stream()
                 .map(host -> address(transport, host, port))
                 .toList();
-        log.info("Other instances find this one in the store, and link at {}", addresses);
+        log.info("Other instances discover this instance through the store and link at {}", addresses);
     }
 
     private static URI address(StompTransport transport, String host, int port) {
@@ -79,7 +82,7 @@ public final class DirectLinks implements DirectTransport {
         return addresses;
     }
 
-    /** Takes only hosts and ports, so that a registration can neither choose the request nor switch TLS off. */
+    /** Uses only the host and port, so that a registration can neither control the request nor disable TLS. */
     @Override
     public List<URI> toDial(List<URI> registered) {
         StompTransport own = transport;

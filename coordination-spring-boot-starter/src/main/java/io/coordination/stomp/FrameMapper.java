@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Maps frames of links to frames of STOMP, and back. Messages, pings, pongs and the dialer's refusal become SEND frames of the dialer and MESSAGE
- * frames of the hub. Greetings and proofs are in the headers of other frames.
+ * Maps link frames to and from STOMP frames. Messages, pings, pongs and the dialer's refusal become SEND frames from
+ * the dialer and MESSAGE frames from the hub. Greetings and proofs are carried in the headers of other frames.
  */
 final class FrameMapper {
 
@@ -34,12 +34,15 @@ final class FrameMapper {
     private static final String ECHO = "coordination-echo";
     private static final String WALL = "coordination-wall-micros";
 
-    /** For the link itself, and no names of receivers. */
+    /** Destinations used by the link itself, which must not be used as receiver names. */
     private static final Set<String> RESERVED = Set.of(PROOF, PING, PONG, REFUSED);
 
     private FrameMapper() {}
 
-    /** The command is SEND or MESSAGE. Throws {@link IllegalArgumentException} for frames that go only one way. */
+    /**
+     * The command must be SEND or MESSAGE. Throws {@link IllegalArgumentException} for frames that are valid in only
+     * one direction.
+     */
     static StompFrame write(StompCommand command, Frame frame) {
         if (frame instanceof Frame.Message message) {
             return message(command, message);
@@ -51,14 +54,14 @@ final class FrameMapper {
             return to(command, REFUSED).withText(Texts.cut(refused.reason(), Limits.REASON_CHARACTERS));
         }
         throw new IllegalArgumentException(
-                "This end of a link never says " + frame.getClass().getSimpleName() + ".");
+                "This end of a link must not send " + frame.getClass().getSimpleName() + ".");
     }
 
     private static StompFrame message(StompCommand command, Frame.Message message) {
         String destination = ROOT + message.destination();
         if (RESERVED.contains(destination)) {
             throw new IllegalArgumentException(
-                    "No receiver is called \"" + message.destination() + "\": the name is reserved.");
+                    "A receiver must not be named \"" + message.destination() + "\": the name is reserved.");
         }
         StompFrame addressed = to(command, destination).with(message.body());
         return message.number() == 0 ? addressed : addressed.with(NUMBER, message.number());
@@ -74,7 +77,7 @@ final class FrameMapper {
             case PING -> new Frame.Ping(frame.number(STAMP));
             case PONG -> new Frame.Pong(frame.number(ECHO), frame.number(WALL));
             case REFUSED -> new Frame.Refused(Texts.reason(frame.text()));
-            case PROOF -> throw BadInputException.malformed("Nothing is sent to " + PROOF + " here.");
+            case PROOF -> throw BadInputException.malformed("The destination " + PROOF + " is not allowed here.");
             default ->
                 new Frame.Message(
                         frame.header(NUMBER).isPresent() ? frame.countingNumber(NUMBER) : 0,
@@ -94,17 +97,17 @@ final class FrameMapper {
     static BadInputException unknown(String destination) {
         return new BadInputException(
                 Cause.DESTINATION,
-                "There is no destination \"" + destination + "\". Those here begin with " + ROOT + ".");
+                "There is no destination \"" + destination + "\". Destinations must start with " + ROOT + ".");
     }
 
-    /** STOMP escapes nothing in CONNECT and CONNECTED. So names and values are encoded as in a form. */
+    /** STOMP does not escape headers in CONNECT and CONNECTED frames, so names and values are URL-encoded. */
     static StompFrame withGreeting(StompFrame frame, Greeting greeting) {
         StompFrame with = frame;
         for (Map.Entry<String, String> field : greeting.fields().entrySet()) {
             String name = HEADER + URLEncoder.encode(field.getKey(), StandardCharsets.UTF_8);
             if (name.equals(PROOF_HEADER)) {
                 throw new IllegalArgumentException(
-                        "A greeting has no field named \"proof\": the proof is apart from it.");
+                        "A greeting must not have a field named \"proof\": the proof is sent" + " separately.");
             }
             with = with.with(name, URLEncoder.encode(field.getValue(), StandardCharsets.UTF_8));
         }
@@ -131,7 +134,7 @@ final class FrameMapper {
 
     static StompFrame withProof(StompFrame frame, String proof) {
         if (!BASE64.matcher(proof).matches()) {
-            throw new IllegalArgumentException("A proof is at most 512 characters of base64.");
+            throw new IllegalArgumentException("A proof must be at most 512 characters of base64.");
         }
         return proof.isEmpty() ? frame : frame.with(PROOF_HEADER, proof);
     }
@@ -140,7 +143,7 @@ final class FrameMapper {
         String proof = frame.header(PROOF_HEADER).orElse("");
         if (!BASE64.matcher(proof).matches()) {
             throw BadInputException.malformed(
-                    "The header " + PROOF_HEADER + " is not base64 of at most 512 characters.");
+                    "The header " + PROOF_HEADER + " must be at most 512 characters of base64.");
         }
         return proof;
     }

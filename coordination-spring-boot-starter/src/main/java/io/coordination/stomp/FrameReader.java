@@ -9,11 +9,11 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds STOMP frames in bytes that come in pieces of any size, and gives them to a conversation. It keeps no more bytes than {@link Limits}
- * allows, and looks at each once. After input that is not allowed it reads nothing more, except after a message to an unknown
- * destination.
+ * Parses STOMP frames from byte chunks of any size and passes them to a conversation. It buffers no more than
+ * {@link Limits} allows and examines each byte once. After invalid input it stops reading, unless the only problem was
+ * an unknown destination.
  *
- * <p>Threads: one at a time.
+ * <p>Not thread-safe: use from one thread at a time.
  */
 final class FrameReader {
 
@@ -34,7 +34,7 @@ final class FrameReader {
     private boolean isAccepted;
     private boolean isStopped;
 
-    /** The head of a frame, and a body whose length is not known. */
+    /** Buffers the head of a frame, and the body if its length is unknown. */
     private byte[] kept = new byte[TYPICAL_BYTES];
 
     private int size;
@@ -50,7 +50,7 @@ final class FrameReader {
         this.listener = listener;
     }
 
-    /** Takes all of these bytes. */
+    /** Consumes all of the given bytes. */
     void read(ByteBuffer bytes) {
         try {
             while (bytes.hasRemaining() && !isStopped) {
@@ -71,8 +71,7 @@ final class FrameReader {
         if (!isAccepted && ++framesBeforeAcceptance > Limits.FRAMES_BEFORE_ACCEPTANCE) {
             throw new BadInputException(
                     Cause.TOO_MANY,
-                    "There were more than " + Limits.FRAMES_BEFORE_ACCEPTANCE
-                            + " frames before the link was accepted.");
+                    "Received more than " + Limits.FRAMES_BEFORE_ACCEPTANCE + " frames before the link was accepted.");
         }
         try {
             conversation.receive(frame, listener);
@@ -84,7 +83,9 @@ final class FrameReader {
         }
     }
 
-    /** The next whole frame; null if these bytes end before it does. Takes no byte after its end. */
+    /**
+     * Returns the next complete frame, or null if more bytes are needed. Consumes no bytes beyond the end of the frame.
+     */
     private @Nullable StompFrame next(ByteBuffer bytes) throws BadInputException {
         while (bytes.hasRemaining()) {
             if (part == Part.BODY_OF_KNOWN_LENGTH) {
@@ -107,7 +108,7 @@ final class FrameReader {
         return StompCodec.read(head, Body.of(content));
     }
 
-    /** Says whether the frame is whole. */
+    /** Consumes one byte and returns whether the frame is complete. */
     private boolean take(byte one) throws BadInputException {
         if (part == Part.BETWEEN) {
             if (one == '\n' || one == '\r') {
@@ -132,7 +133,7 @@ final class FrameReader {
         } else if (one == 0) {
             return true;
         } else if (part == Part.AFTER_BODY) {
-            throw BadInputException.malformed("A frame goes on after the end that its content-length gives.");
+            throw BadInputException.malformed("A frame is longer than its content-length.");
         } else if (++length > bodyLimit()) {
             throw bodyTooLarge(length);
         }

@@ -8,9 +8,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first line and the headers of an HTTP message (RFC 9112). Do not keep it: many short headers take far more memory than their bytes.
+ * The first line and headers of an HTTP message (RFC 9112). Do not retain instances, because many short headers use far
+ * more memory than their raw bytes.
  *
- * @param headers each with a valid name, and a colon directly after it
+ * @param headers the header lines, each with a valid name directly followed by a colon
  */
 record HttpHead(String firstLine, List<String> headers) {
 
@@ -33,7 +34,7 @@ record HttpHead(String firstLine, List<String> headers) {
         return values.size() == 1 ? values.get(0) : "";
     }
 
-    /** {@return the comma-separated elements of all headers with this name, without empty ones} */
+    /** {@return the non-empty comma-separated elements of all headers with this name} */
     List<String> elements(String name) {
         return values(name).stream()
                 .flatMap(value -> Arrays.stream(value.split(",", -1)))
@@ -42,16 +43,16 @@ record HttpHead(String firstLine, List<String> headers) {
                 .toList();
     }
 
-    /** Reads one head from bytes in pieces of any size. Until the head is complete, it keeps only the bytes. */
+    /** Reads one head from byte chunks of any size. Until the head is complete, it stores only the raw bytes. */
     static final class Reader {
 
-        /** The lines so far, each ended by a line feed alone. */
+        /** The lines read so far, each terminated by a bare line feed. */
         private final StringBuilder text = new StringBuilder();
 
         private int size;
         private boolean isAfterReturn;
 
-        /** {@return the head, or null if these bytes end before it does} Takes no byte after its end. */
+        /** {@return the head, or null if more bytes are needed} Consumes no bytes beyond the end of the head. */
         @Nullable
         HttpHead read(ByteBuffer bytes) throws BadInputException {
             while (bytes.hasRemaining()) {
@@ -82,7 +83,7 @@ record HttpHead(String firstLine, List<String> headers) {
             List<String> lines = text.toString().lines().toList();
             List<String> headers = lines.subList(1, lines.size());
             if (!headers.stream().allMatch(header -> NAME.matcher(header).lookingAt())) {
-                throw BadInputException.malformed("each header must begin with a name and a colon, without blanks");
+                throw BadInputException.malformed("each header must begin with a name and a colon, without whitespace");
             }
             return new HttpHead(lines.get(0), headers);
         }

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Writes and checks the HTTP request for a WebSocket with STOMP, and its answer (RFC 6455, section 4). */
+/** Writes and validates the HTTP upgrade request and response for STOMP over WebSocket (RFC 6455, section 4). */
 final class HttpUpgrade {
 
     private static final String VERSION = "13";
@@ -45,7 +45,7 @@ final class HttpUpgrade {
                 + "\r\nSec-WebSocket-Key: " + key + "\r\nSec-WebSocket-Protocol: " + SUB_PROTOCOL + "\r\n\r\n";
     }
 
-    /** Without the query. */
+    /** Returns the request path without the query string. */
     static String path(HttpHead request) throws BadInputException {
         return firstLine(request, REQUEST_LINE).group("path");
     }
@@ -57,9 +57,9 @@ final class HttpUpgrade {
     }
 
     /**
-     * Agrees to the WebSocket, and to no extension.
+     * Returns the response that accepts the upgrade, without any extension.
      *
-     * @throws BadInputException if RFC 6455 forbids this request
+     * @throws BadInputException if the request violates RFC 6455
      */
     static String answer(HttpHead request) throws BadInputException {
         Matcher line = firstLine(request, REQUEST_LINE);
@@ -69,7 +69,7 @@ final class HttpUpgrade {
         requireHttp11(line);
         require(HOST.matcher(request.single("Host")).matches(), "there must be one valid Host");
         require(KEY.matcher(key).matches(), "there must be one Sec-WebSocket-Key of 16 bytes in base64");
-        // The client of JDK 17, with which release 0.1 dials, sends a length of 0
+        // The JDK 17 client, which release 0.1 uses to dial, sends a content length of 0
         require(
                 request.values("Transfer-Encoding").isEmpty()
                         && request.values("Content-Length").stream().allMatch("0"::equals),
@@ -77,7 +77,7 @@ final class HttpUpgrade {
         require(
                 protocols.stream().allMatch(NAME.asMatchPredicate())
                         && Set.copyOf(protocols).size() == protocols.size(),
-                "Sec-WebSocket-Protocol must list different names");
+                "Sec-WebSocket-Protocol must list distinct names");
         require(
                 request.elements("Sec-WebSocket-Extensions").stream().allMatch(HttpUpgrade::isExtension),
                 "Sec-WebSocket-Extensions must list names with parameters");
@@ -96,7 +96,7 @@ final class HttpUpgrade {
         return Integer.parseInt(firstLine(answer, STATUS_LINE).group("status"));
     }
 
-    /** Checks an answer with the status 101 to a request with this key. */
+    /** Validates a response with status 101 against the key of its request. */
     static void requireAgreement(HttpHead answer, String key) throws BadInputException {
         requireHttp11(firstLine(answer, STATUS_LINE));
         require(answer.single("Upgrade").equalsIgnoreCase("websocket"), "Upgrade must be websocket");
@@ -116,7 +116,7 @@ final class HttpUpgrade {
             byte[] hash = MessageDigest.getInstance("SHA-1").digest((key + GUID).getBytes(StandardCharsets.US_ASCII));
             return Base64.getEncoder().encodeToString(hash);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java has SHA-1.", e);
+            throw new IllegalStateException("SHA-1 must be available on every Java platform.", e);
         }
     }
 

@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Listens at a port, and opens a pipe for each connection that asks for a WebSocket. */
+/** Listens on a port and opens a pipe for each connection that requests a WebSocket upgrade. */
 final class Hub {
 
     static final String PATH = "/coordination";
 
     private static final Logger LOG = LoggerFactory.getLogger(Hub.class);
 
-    /** The pause in accepting connections after a failure. */
+    /** How long to stop accepting connections after a failure. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     final int port;
@@ -37,7 +37,7 @@ final class Hub {
     private final SocketLoop loop;
     private final OpenPipes pipes = new OpenPipes();
 
-    /** Listens from now on. */
+    /** Starts listening immediately. */
     Hub(
             InetSocketAddress address,
             Supplier<@Nullable Tls> tls,
@@ -68,8 +68,7 @@ final class Hub {
             }
         } catch (IOException e) {
             throw new LinkException(
-                    "Other instances cannot dial in at port " + address.getPort() + ": " + Texts.failure(e)
-                            + ". If another program or instance has the port, set coordination.peers.port to a free one.",
+                    "Cannot listen for other instances on port " + address.getPort() + ": " + Texts.failure(e) + ". If another program or instance uses the port, set coordination.peers.port to a" + " free one.",
                     e);
         }
     }
@@ -80,7 +79,7 @@ final class Hub {
                 loop.register(server, SelectionKey.OP_ACCEPT, this::accept);
             }
         } catch (IOException e) {
-            LOG.error("Other instances cannot dial in any more. Please report it.", e);
+            LOG.error("Connections from other instances can no longer be accepted. Please report this.", e);
         }
     }
 
@@ -98,7 +97,7 @@ final class Hub {
         } catch (IOException e) {
             if (server.isOpen()) {
                 LOG.warn(
-                        "An incoming connection could not be accepted: {}. Trying again in a second.",
+                        "An incoming connection could not be accepted: {}. Retrying in one second.",
                         Texts.failure(e));
                 pause(key, PAUSE);
             }
@@ -123,7 +122,7 @@ final class Hub {
                     new Connection(loop, socket, channel, remote, certificates != null, IncomingRequest::new);
             pending.add(connection, metered, Optional.of(from.getAddress()));
         } catch (IOException gone) {
-            LOG.debug("An incoming connection was closed at once.", gone);
+            LOG.debug("An incoming connection was closed before it could be set up.", gone);
             close(socket);
         }
     }
@@ -132,7 +131,7 @@ final class Hub {
         try {
             socket.close();
         } catch (IOException e) {
-            LOG.debug("A socket was not closed in order.", e);
+            LOG.debug("Failed to close a socket cleanly.", e);
         }
     }
 
@@ -142,7 +141,7 @@ final class Hub {
         pipes.close();
     }
 
-    /** Reads the HTTP request of a new connection, and answers it. On the thread of the loop. */
+    /** Reads and responds to the HTTP request of a new connection. Runs on the loop thread. */
     private final class IncomingRequest implements Connection.Reader {
 
         private final Connection connection;
@@ -174,16 +173,16 @@ final class Hub {
             if (!HttpUpgrade.path(request).equals(PATH)) {
                 refuse("404 Not Found");
             } else if (!request.values("Origin").isEmpty()) {
-                report(Cause.ORIGIN, "Browsers are not let in: the request has an Origin.");
+                report(Cause.ORIGIN, "Browsers are not allowed: the request has an Origin header.");
                 refuse("403 Forbidden");
             } else if (!HttpUpgrade.isForWebSocket(request)) {
                 refuse("426 Upgrade Required\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13");
             } else if (pipes.isFull()) {
-                report(Cause.TOO_MANY, "The hub has as many links as it takes.");
+                report(Cause.TOO_MANY, "The hub has reached its maximum number of links.");
                 refuse("503 Service Unavailable");
             } else {
                 respond(HttpUpgrade.answer(request));
-                // A pipe would never hear of a failure of this write
+                // A pipe opened now would never be notified that this write failed
                 if (!connection.isClosed()) {
                     pipes.open(new StompPipe(connection, false, new HubConversation(), acceptor.accept(), loop), rest);
                 }
@@ -194,7 +193,7 @@ final class Hub {
             refusals.refused(cause, reason, connection.remote);
         }
 
-        /** The other end is to read the answer before the connection is closed. */
+        /** Delays closing the connection, so that the remote end can read the response. */
         private void refuse(String status) {
             respond("HTTP/1.1 " + status + "\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
             connection.endOutput();
@@ -209,7 +208,7 @@ final class Hub {
 
         @Override
         public void failed(IOException failure) {
-            // There is no pipe yet, and so no listener
+            // There is no pipe yet, so there is no listener to notify
         }
     }
 }

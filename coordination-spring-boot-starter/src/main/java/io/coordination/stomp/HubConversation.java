@@ -14,15 +14,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The conversation of the hub: the server of STOMP, for instances and for any other client. */
+/** The hub's side of a conversation. It acts as the STOMP server, for instances and for any other client. */
 final class HubConversation implements Conversation {
 
     private static final Pattern HEART_BEAT = Pattern.compile("[0-9]{1,9},[0-9]{1,9}");
 
-    /** @param lastData the number of the last data that was sent to it, or 0 */
+    /** @param lastDataNumber the number of the last data message sent to this subscription, or 0 */
     private record Subscription(String id, AtomicLong lastData) {}
 
-    /** By destination. */
+    /** Keyed by destination. */
     private final Map<String, Subscription> subscriptions = new ConcurrentHashMap<>();
 
     private final Acknowledgements acknowledgements = new Acknowledgements();
@@ -50,7 +50,7 @@ final class HubConversation implements Conversation {
                 subscribe(requireConnected(frame));
                 sendReceipt(frame, listener);
                 if (frame.name("destination").equals(Bundle.DESTINATION)) {
-                    // Tells the client that this hub understands bundles
+                    // Signals to the client that this hub supports bundles
                     listener.reply(bundle(List.of(), StompFrame.EMPTY));
                 }
             }
@@ -68,18 +68,18 @@ final class HubConversation implements Conversation {
             }
             case BEGIN, COMMIT, ABORT ->
                 throw BadInputException.malformed(
-                        "There are no transactions here: " + frame.command() + " is not understood.");
+                        "Transactions are not supported: cannot process " + frame.command() + ".");
             case NACK ->
                 throw BadInputException.malformed(
-                        "NACK is not understood: what arrives here is acknowledged or comes again.");
-            default -> throw BadInputException.malformed("A client does not send " + frame.command() + " frames.");
+                        "NACK is not supported: a message is either acknowledged or redelivered.");
+            default -> throw BadInputException.malformed("A client must not send " + frame.command() + " frames.");
         }
         receiptOfCurrent = null;
     }
 
     private void connect(StompFrame frame, Listener listener) throws BadInputException {
         if (isConnected) {
-            throw BadInputException.malformed("It is connected already.");
+            throw BadInputException.malformed("The client is already connected.");
         }
         String versions = frame.header("accept-version").orElse("1.0");
         if (Arrays.stream(versions.split(",", -1)).map(String::strip).noneMatch(VERSION::equals)) {
@@ -93,11 +93,11 @@ final class HubConversation implements Conversation {
         }
     }
 
-    /** The interval in which the hub sends heart-beats to this client; zero for none. */
+    /** Returns the interval at which the hub sends heartbeats to this client, or zero for none. */
     static Duration heartBeat(StompFrame connect) throws BadInputException {
         String value = connect.header("heart-beat").orElse("0,0");
         if (!HEART_BEAT.matcher(value).matches()) {
-            throw BadInputException.malformed("The header heart-beat is two numbers of milliseconds, such as 0,10000.");
+            throw BadInputException.malformed("The header heart-beat must be two numbers of milliseconds, such as 0,10000.");
         }
         long wanted = Long.parseLong(value.substring(value.indexOf(',') + 1));
         long shortest = Limits.SHORTEST_HEART_BEAT.toMillis();
@@ -107,7 +107,7 @@ final class HubConversation implements Conversation {
 
     private StompFrame requireConnected(StompFrame frame) throws BadInputException {
         if (!isConnected) {
-            throw BadInputException.malformed("A " + frame.command() + " frame before CONNECT.");
+            throw BadInputException.malformed("Received a " + frame.command() + " frame before CONNECT.");
         }
         return frame;
     }
@@ -116,7 +116,7 @@ final class HubConversation implements Conversation {
         String destination = frame.name("destination");
         if (destination.equals(FrameMapper.PROOF)) {
             if (proofReceipt != null) {
-                throw BadInputException.malformed("There was a proof already.");
+                throw BadInputException.malformed("A proof has already been sent.");
             }
             proofReceipt = frame.name("receipt");
             listener.received(new Frame.Proof(FrameMapper.proofIn(frame)));
@@ -132,7 +132,7 @@ final class HubConversation implements Conversation {
                 && frame.header("receipt").isPresent()
                 && frame.number("receipt") != frame.number(FrameMapper.NUMBER)) {
             throw BadInputException.malformed(
-                    "The receipt of data is its " + FrameMapper.NUMBER + ", or there is none.");
+                    "The receipt of a data message must be absent or equal to its " + FrameMapper.NUMBER + ".");
         }
         listener.received(sent);
         if (!isData) {
@@ -145,16 +145,16 @@ final class HubConversation implements Conversation {
         String destination = subscribe.name("destination");
         if (!subscribe.header("ack").orElse("auto").equals("client")) {
             throw BadInputException.malformed(
-                    "Subscribe with ack:client: data counts as taken only when it was acknowledged.");
+                    "Subscribe with ack:client: data counts as delivered only once it is acknowledged.");
         } else if (!destination.startsWith(FrameMapper.ROOT) || destination.length() == FrameMapper.ROOT.length()) {
             throw FrameMapper.unknown(destination);
         } else if (subscriptions.containsKey(destination)
                 || subscriptions.values().stream().anyMatch(other -> other.id.equals(id))) {
             throw BadInputException.malformed(
-                    "There is a subscription to " + destination + " or with the id " + id + " already.");
+                    "A subscription to " + destination + " or with the id " + id + " already exists.");
         } else if (subscriptions.size() >= Limits.SUBSCRIPTIONS) {
             throw new BadInputException(
-                    Cause.TOO_MANY, "There are " + Limits.SUBSCRIPTIONS + " subscriptions already.");
+                    Cause.TOO_MANY, "There are already " + Limits.SUBSCRIPTIONS + " subscriptions.");
         }
         subscriptions.put(destination, new Subscription(id, new AtomicLong()));
     }
@@ -166,7 +166,7 @@ final class HubConversation implements Conversation {
         }
     }
 
-    /** The subscription that gets what is sent to this destination. */
+    /** Returns the subscription that receives messages for this destination. */
     private @Nullable Subscription subscription(String destination) {
         Subscription exact = subscriptions.get(destination);
         return exact == null ? subscriptions.get(FrameMapper.ALL) : exact;

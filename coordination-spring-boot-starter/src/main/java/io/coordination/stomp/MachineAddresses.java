@@ -12,9 +12,10 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
- * Chooses among the addresses of machines. It uses no host names, which other machines may be unable to resolve.
+ * Selects the addresses to register and to dial. Host names are avoided, because other machines may be unable to
+ * resolve them.
  *
- * @param hosts the addresses of this machine as hosts of a URI, IPv4 first, without the loopback
+ * @param hosts this machine's non-loopback addresses in URI host form, IPv4 first
  */
 record MachineAddresses(List<String> hosts) {
     private static final int MOST = 6;
@@ -23,7 +24,7 @@ record MachineAddresses(List<String> hosts) {
     static MachineAddresses find() {
         List<InetAddress> found = new ArrayList<>();
         try {
-            // By index: bridges of containers come after the network of the machine
+            // Sort by index, so that container bridges come after the machine's own network
             for (NetworkInterface network : NetworkInterface.networkInterfaces()
                     .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
                     .toList()) {
@@ -34,7 +35,7 @@ record MachineAddresses(List<String> hosts) {
         } catch (SocketException hidden) {
             LoggerFactory.getLogger(MachineAddresses.class)
                     .warn(
-                            "The addresses of this machine are unknown. Set coordination.peers.advertise. {}",
+                            "Cannot determine the addresses of this machine." + " Set coordination.peers.advertise. {}",
                             hidden.toString());
         }
         return of(found);
@@ -54,12 +55,15 @@ record MachineAddresses(List<String> hosts) {
                 : address.getHostAddress();
     }
 
-    /** The hosts of a port that is open at all addresses. The loopback is the last one. */
+    /** Returns the hosts to register for a port bound to all addresses. The loopback address comes last. */
     List<String> toRegister() {
         return Stream.concat(hosts.stream().limit(MOST), Stream.of(LOOPBACK)).toList();
     }
 
-    /** Leaves out addresses that this machine has too, such as that of a Docker bridge. If none is left, both run on this machine. */
+    /**
+     * Omits addresses that this machine also has, such as that of a Docker bridge. If none remain, both instances run
+     * on this machine.
+     */
     List<URI> toDial(List<URI> registered) {
         if (registered.size() <= 1) {
             return registered;

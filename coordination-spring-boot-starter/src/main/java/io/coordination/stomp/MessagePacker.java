@@ -6,14 +6,14 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Puts frames together into as few WebSocket messages as possible. */
+/** Packs frames into as few WebSocket messages as possible. */
 final class MessagePacker {
 
     record Packed(ByteBuffer bytes, boolean text) {}
 
     private final Conversation conversation;
 
-    // Used again for each write: they stay in the cache of the processor, and new ones would not
+    // Reused for each write, so that the buffers stay in the CPU cache
     private final WireWriter bundle = new WireWriter();
     private ByteBuffer out = ByteBuffer.allocate(0);
 
@@ -46,13 +46,13 @@ final class MessagePacker {
         return messages;
     }
 
-    /** Adds a frame to the last message if it fits, and otherwise begins a message. */
+    /** Appends a frame to the last message if it fits, and otherwise starts a new message. */
     private void append(StompFrame frame, boolean asText, List<Packed> messages) {
         byte[] head = StompCodec.head(frame);
         int size = head.length + frame.body().length() + 1;
         if (out.remaining() < size) {
             int capacity = 2 * Integer.highestOneBit(out.position() + size);
-            // Only a garbage collection frees direct memory, so a client that is not authenticated gets none
+            // Direct memory is freed only by garbage collection, so it is not allocated for unauthenticated clients
             ByteBuffer larger =
                     conversation.isAccepted() ? ByteBuffer.allocateDirect(capacity) : ByteBuffer.allocate(capacity);
             out = larger.put(out.flip());
@@ -70,7 +70,7 @@ final class MessagePacker {
         return new Packed(StompCodec.write(frame), asText && isText(frame));
     }
 
-    /** Whether it has no bytes of an application, which may be no text. */
+    /** Whether the frame has no application payload, which may be binary. */
     private static boolean isText(StompFrame frame) {
         return frame.command() != StompCommand.MESSAGE || frame.body().length() == 0;
     }

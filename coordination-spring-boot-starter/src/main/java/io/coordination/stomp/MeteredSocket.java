@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 
-/** The socket under TLS. It counts the bytes that arrive until the handshake has ended. */
+/** The socket underneath TLS. It counts the bytes received until the handshake completes. */
 final class MeteredSocket implements ByteChannel {
 
     @FunctionalInterface
     interface Check {
 
-        /** Called before TLS parses the new bytes, on the thread of the loop. Throws to fail the read. */
+        /** Called on the loop thread before TLS parses the new bytes. Throwing an exception fails the read. */
         void received(MeteredSocket socket) throws IOException;
     }
 

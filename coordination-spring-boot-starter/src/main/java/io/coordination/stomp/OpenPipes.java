@@ -10,21 +10,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The pipes of a dialer or a hub, each until its listener was told of its end.
+ * Tracks the pipes of a dialer or hub until their listeners have been notified of the close.
  *
- * <p>Threads: any.
+ * <p>Thread-safe.
  */
 final class OpenPipes {
 
     private final Set<StompPipe> pipes = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    /** Whether a hub takes no other pipe now. */
+    /** Whether a hub must currently reject new pipes. */
     boolean isFull() {
         return pipes.stream().filter(pipe -> pipe.conversation.isAccepted()).count() >= Limits.LINKS;
     }
 
-    /** @param first bytes that came already */
+    /** @param initialBytes bytes that have already been received */
     void open(StompPipe pipe, ByteBuffer first) {
         pipes.add(pipe);
         if (closed) {
@@ -34,7 +34,7 @@ final class OpenPipes {
         pipe.open(first);
     }
 
-    /** Closes all of them, waits a moment for the answers, and cuts the rest. */
+    /** Closes all pipes, waits briefly for the responses, and then aborts the remaining pipes. */
     void close() {
         closed = true;
         List<StompPipe> open = List.copyOf(pipes);
@@ -43,7 +43,7 @@ final class OpenPipes {
             CompletableFuture.allOf(open.stream().map(pipe -> pipe.end).toArray(CompletableFuture<?>[]::new))
                     .get(1, TimeUnit.SECONDS);
         } catch (TimeoutException | ExecutionException | InterruptedException e) {
-            open.forEach(pipe -> pipe.broken("closed here"));
+            open.forEach(pipe -> pipe.broken("closed locally"));
             if (e instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
             }

@@ -15,26 +15,27 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The connections of a transport whose links are not accepted yet, both incoming and dialed. Their number is bounded, and so is their
- * memory: see {@link Limits}.
+ * Tracks a transport's incoming and dialed connections whose links are not yet accepted. Both their number and their
+ * memory are bounded; see {@link Limits}.
  *
- * <p>A new connection replaces an old one, so that idle clients cannot keep an instance out. The address with the most connections loses
- * its oldest one. Dialed connections are closed last, so that this instance can still dial while its port is crowded.
+ * <p>A new connection evicts an old one, so that idle clients cannot lock an instance out. The address with the most
+ * connections loses its oldest connection. Dialed connections are evicted last, so that this instance can still dial
+ * while its port is flooded.
  *
- * <p>Threads: that of the loop.
+ * <p>Confined to the loop thread.
  */
 final class PendingConnections {
 
     private static final String TOO_MANY =
-            "more than " + Limits.PENDING_CONNECTIONS + " connections wait for authentication";
+            "more than " + Limits.PENDING_CONNECTIONS + " connections are waiting for authentication";
     private static final String TOO_LARGE =
             "unfinished TLS handshakes have sent more than " + Limits.TLS_HANDSHAKE_BYTES + " bytes";
-    private static final String ADVICE = ". If this goes on, let only instances reach coordination.peers.port.";
+    private static final String ADVICE = ". If this continues, restrict access to coordination.peers.port to the instances.";
 
-    /** @param source empty if this process has dialed */
+    /** @param source the remote address, or empty for a dialed connection */
     private record Pending(Connection connection, MeteredSocket socket, Optional<InetAddress> source, long since) {}
 
-    /** The oldest is first. The thread that ends a connection removes it. */
+    /** Ordered oldest first. An entry is removed by the thread that ends its connection. */
     private final List<Pending> all = new CopyOnWriteArrayList<>();
 
     private final RefusalListener refusals;
@@ -43,12 +44,12 @@ final class PendingConnections {
         this.refusals = refusals;
     }
 
-    /** {@return the socket for TLS to use, and to pass to {@link #add}} */
+    /** {@return the socket that TLS should use and that must be passed to {@link #add}} */
     MeteredSocket meter(SocketChannel socket) {
         return new MeteredSocket(socket, this::limitHandshakes);
     }
 
-    /** {@return how long the hub must wait before it takes a connection; zero if it need not} A wait is counted as a refusal. */
+    /** {@return how long the hub must wait before accepting a connection, or zero} A wait is counted as a refusal. */
     Duration waitForRoom() {
         List<Pending> now = List.copyOf(all);
         if (now.size() < Limits.PENDING_CONNECTIONS) {
@@ -59,14 +60,14 @@ final class PendingConnections {
         if (left.compareTo(Duration.ZERO) <= 0) {
             return Duration.ZERO;
         }
-        refusals.refused(Cause.TOO_MANY, TOO_MANY + ADVICE, "new connections for a moment");
+        refusals.refused(Cause.TOO_MANY, TOO_MANY + ADVICE, "new connections temporarily");
         return left;
     }
 
     /**
-     * Keeps the connection until it is accepted or closed. Closes another one if there is no room.
+     * Tracks the connection until it is accepted or closed. Evicts another connection if the limit has been reached.
      *
-     * @param source empty if this process has dialed
+     * @param source the remote address, or empty for a dialed connection
      */
     void add(Connection connection, MeteredSocket socket, Optional<InetAddress> source) {
         List<Pending> now = List.copyOf(all);
@@ -83,7 +84,7 @@ final class PendingConnections {
         return among.get(indexToClose(among.stream().map(Pending::source).toList()));
     }
 
-    /** @param sources of the connections, the oldest first */
+    /** @param sources the sources of the connections, oldest first */
     static int indexToClose(List<Optional<InetAddress>> sources) {
         Map<InetAddress, Integer> counts = new HashMap<>();
         sources.forEach(source -> source.ifPresent(address -> counts.merge(address, 1, Integer::sum)));
@@ -93,7 +94,10 @@ final class PendingConnections {
         return shares.indexOf(Collections.max(shares));
     }
 
-    /** Closes the largest handshakes. The JDK parses their lists into many small objects, so their number alone bounds too little. */
+    /**
+     * Closes the largest handshakes. The JDK parses their lists into many small objects, so limiting the number of
+     * handshakes is not enough to bound memory.
+     */
     private void limitHandshakes(MeteredSocket reading) throws IOException {
         List<Pending> largestFirst = new ArrayList<>(all);
         largestFirst.sort(Comparator.comparingInt(pending -> -pending.socket.handshakeBytes()));
@@ -105,7 +109,7 @@ final class PendingConnections {
             total -= largest.socket.handshakeBytes();
             IOException failure = refuse(largest.connection, Cause.TOO_LARGE, TOO_LARGE);
             if (largest.socket.equals(reading)) {
-                // TLS cannot be closed from within its own read
+                // A TLS channel cannot be closed from within its own read
                 throw failure;
             }
             largest.connection.fail(failure);
@@ -114,6 +118,6 @@ final class PendingConnections {
 
     private IOException refuse(Connection connection, Cause cause, String reason) {
         refusals.refused(cause, reason + ADVICE, connection.remote);
-        return new IOException("this instance closed the connection, because " + reason);
+        return new IOException("this instance closed the connection because " + reason);
     }
 }

@@ -2,7 +2,7 @@ package io.coordination.stomp;
 
 import io.coordination.channel.Cause;
 
-/** Counts and logs the refusals that no pipe reports. Called on the thread of the loop. */
+/** Counts and logs refusals that are not reported through a pipe. Called on the loop thread. */
 @FunctionalInterface
 interface RefusalListener {
 

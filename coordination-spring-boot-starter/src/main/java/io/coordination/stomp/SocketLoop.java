@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread of a transport. It waits for all sockets, and runs tasks and timers. Nothing that runs on it may block.
+ * The event loop of a transport. Its thread waits on all sockets and runs tasks and timers, none of which may block.
  *
- * <p>Threads: any.
+ * <p>Thread-safe.
  */
 final class SocketLoop implements Executor, AutoCloseable {
 
@@ -34,7 +34,7 @@ final class SocketLoop implements Executor, AutoCloseable {
     @FunctionalInterface
     interface Socket {
 
-        /** The socket can be read or written. On the thread of the loop. */
+        /** Called on the loop thread when the socket is readable or writable. */
         void ready(SelectionKey key);
     }
 
@@ -47,24 +47,24 @@ final class SocketLoop implements Executor, AutoCloseable {
     private volatile boolean closed;
     private volatile boolean ended;
 
-    // Under its own monitor
+    // Guarded by its own monitor
     private final PriorityQueue<Timed> later = new PriorityQueue<>((one, other) -> Long.signum(one.at - other.at));
 
-    // On the thread of the loop
+    // Confined to the loop thread
     private final ByteBuffer bytes = ByteBuffer.allocateDirect(READ_BYTES);
 
     SocketLoop() {
         try {
             this.selector = Selector.open();
         } catch (IOException e) {
-            throw new UncheckedIOException("No links are possible: this process can open no more files.", e);
+            throw new UncheckedIOException("Cannot open links: this process cannot open any more files.", e);
         }
         thread.setDaemon(true);
-        // Otherwise the thread would keep the class loader of the thread that opens the first link
+        // Otherwise the thread would retain the class loader of the thread that opens the first link
         thread.setContextClassLoader(SocketLoop.class.getClassLoader());
     }
 
-    /** Runs the task soon; after the end of the loop at once, on the calling thread. */
+    /** Schedules the task. If the loop has already terminated, runs it immediately on the calling thread. */
     @Override
     public void execute(Runnable task) {
         tasks.add(task);
@@ -77,7 +77,10 @@ final class SocketLoop implements Executor, AutoCloseable {
         }
     }
 
-    /** Sets a timer. It is dropped if the loop ends before. It keeps the owner in memory until it runs or is cancelled. */
+    /**
+     * Sets a timer, which is dropped if the loop terminates first. The timer retains its owner until it runs or is
+     * canceled.
+     */
     void after(Duration delay, Object owner, Runnable task) {
         Timed timed = new Timed(System.nanoTime() + delay.toNanos(), owner, task);
         synchronized (later) {
@@ -95,17 +98,17 @@ final class SocketLoop implements Executor, AutoCloseable {
         }
     }
 
-    /** On the thread of the loop. */
+    /** Must be called on the loop thread. */
     SelectionKey register(SelectableChannel channel, int interest, Socket socket) throws ClosedChannelException {
         return channel.register(selector, interest, socket);
     }
 
-    /** To be called after another thread has changed what a key waits for. */
+    /** Call this after another thread has changed the interest set of a key. */
     void wakeUp() {
         selector.wakeup();
     }
 
-    /** An empty buffer for one read. On the thread of the loop. */
+    /** Returns an empty buffer for one read. Must be called on the loop thread. */
     ByteBuffer bytes() {
         return bytes.clear();
     }
@@ -114,14 +117,14 @@ final class SocketLoop implements Executor, AutoCloseable {
         return closed;
     }
 
-    /** Runs the tasks that wait, and closes all sockets. */
+    /** Runs the pending tasks and closes all sockets. */
     @Override
     public void close() {
         closed = true;
         execute(() -> {});
         if (Thread.currentThread() != thread) {
             try {
-                // Only then is the port free
+                // The port is released only when the thread has exited
                 thread.join(Limits.FAREWELL.toMillis());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -133,7 +136,7 @@ final class SocketLoop implements Executor, AutoCloseable {
         try {
             while (!closed || !tasks.isEmpty()) {
                 waitForSockets();
-                // Only so many, so that sockets are read in between
+                // Limit the batch, so that sockets are read in between
                 runTasks(MOST_TASKS);
                 runLater();
             }
@@ -142,7 +145,7 @@ final class SocketLoop implements Executor, AutoCloseable {
             }
             selector.close();
         } catch (IOException e) {
-            LOG.error("Links are no longer served. Please report it.", e);
+            LOG.error("The link thread has stopped, so links no longer work. Please report this.", e);
         } finally {
             ended = true;
             runTasks(Integer.MAX_VALUE);
@@ -161,7 +164,7 @@ final class SocketLoop implements Executor, AutoCloseable {
         }
     }
 
-    /** Returns only the time: a waiting loop must not keep a timer that is cancelled meanwhile. */
+    /** Returns only the due time, so that a waiting loop does not retain a timer that is canceled in the meantime. */
     private OptionalLong nextTimer() {
         synchronized (later) {
             Timed next = later.peek();
@@ -194,7 +197,7 @@ final class SocketLoop implements Executor, AutoCloseable {
         try {
             task.run();
         } catch (RuntimeException | Error e) {
-            LOG.error("A link was not served because of a fault in this library. Please report it.", e);
+            LOG.error("Failed to process a link because of a bug in this library. Please report this.", e);
         }
     }
 }

@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Writes frames of STOMP 1.2 as bytes, and reads their heads. */
+/** Encodes STOMP 1.2 frames and parses their heads. */
 final class StompCodec {
 
     private static final String ESCAPED = "\\\r\n:";
     private static final String ESCAPES = "\\rnc";
 
-    /** Spring's parser is not used, as its static cache would keep the parameters that any client sends. */
+    /** Spring's parser is not used, because its static cache would retain parameters sent by arbitrary clients. */
     private static final Pattern MIME_TYPE =
             Pattern.compile("\\s*(\\*|" + HttpHead.TOKEN + "/" + HttpHead.TOKEN + ")\\s*(;.*)?", Pattern.DOTALL);
 
@@ -65,7 +65,7 @@ final class StompCodec {
         to.append(text.substring(plain));
     }
 
-    /** @param head the command and the headers, each line with its end */
+    /** @param head the command and header lines, including their line terminators */
     static StompFrame read(String head, Body body) throws BadInputException {
         int line = head.indexOf('\n');
         StompCommand command = command(withoutReturn(head.substring(0, line)));
@@ -77,12 +77,12 @@ final class StompCodec {
             if (colon < 1) {
                 throw BadInputException.malformed("A header has no name, or no colon after it.");
             }
-            // The first of several with one name counts
+            // If a header is repeated, the first value wins
             headers.putIfAbsent(
                     unescaped(header.substring(0, colon), command), unescaped(header.substring(colon + 1), command));
         }
         if (body.length() > 0 && !command.hasBody()) {
-            throw BadInputException.malformed("A " + command + " frame has no body.");
+            throw BadInputException.malformed("A " + command + " frame must not have a body.");
         }
         requireMimeType(headers.get("content-type"));
         return new StompFrame(command, headers, body);
@@ -93,14 +93,14 @@ final class StompCodec {
             return StompCommand.valueOf(name);
         } catch (IllegalArgumentException unknown) {
             throw BadInputException.malformed(
-                    "A frame begins with no command of STOMP: \"" + Texts.cut(name, 20) + "\".");
+                    "A frame begins with an unknown STOMP command: \"" + Texts.cut(name, 20) + "\".");
         }
     }
 
     private static String withoutReturn(String line) throws BadInputException {
         String text = line.endsWith("\r") ? line.substring(0, line.length() - 1) : line;
         if (text.indexOf('\r') >= 0) {
-            throw BadInputException.malformed("A line has a carriage return within.");
+            throw BadInputException.malformed("A line contains an embedded carriage return.");
         }
         return text;
     }
@@ -118,7 +118,7 @@ final class StompCodec {
             }
             int escape = ++i < text.length() ? ESCAPES.indexOf(text.charAt(i)) : -1;
             if (escape < 0) {
-                throw BadInputException.malformed("A header has an escape that STOMP does not know.");
+                throw BadInputException.malformed("A header contains an escape sequence that STOMP does not define.");
             }
             plain.append(ESCAPED.charAt(escape));
         }
@@ -127,7 +127,7 @@ final class StompCodec {
 
     private static void requireMimeType(@Nullable String type) throws BadInputException {
         if (type != null && !MIME_TYPE.matcher(type).matches()) {
-            throw BadInputException.malformed("A content-type is none: " + Texts.cut(type, 100));
+            throw BadInputException.malformed("The content-type is not a valid MIME type: " + Texts.cut(type, 100));
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.coordination.stomp;
 
-/** The first line of a frame of STOMP 1.2. */
+/** The command in the first line of a STOMP 1.2 frame. */
 enum StompCommand {
     STOMP,
     CONNECT,
@@ -22,7 +22,7 @@ enum StompCommand {
         return this == SEND || this == MESSAGE || this == ERROR;
     }
 
-    /** Whether headers are escaped. Frames that begin a connection are as in STOMP 1.0. */
+    /** Whether headers are escaped. Frames that open a connection are not escaped, as in STOMP 1.0. */
     boolean escapes() {
         return this != CONNECT && this != STOMP && this != CONNECTED;
     }

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** @param headers names and values in order, not escaped; of a header that comes twice the first one counts */
+/** @param headers the unescaped names and values, in order; if a header is repeated, the first value wins */
 record StompFrame(StompCommand command, Map<String, String> headers, Body body) {
 
     static final Body EMPTY = Body.of(new byte[0]);
@@ -44,10 +44,9 @@ record StompFrame(StompCommand command, Map<String, String> headers, Body body) 
     String name(String header) throws BadInputException {
         String value = header(header)
                 .orElseThrow(() ->
-                        BadInputException.malformed("A " + command + " frame without the header " + header + "."));
+                        BadInputException.malformed("A " + command + " frame must have the header " + header + "."));
         if (value.isEmpty() || value.length() > Limits.NAME_CHARACTERS) {
-            throw BadInputException.malformed("The header " + header + " of a " + command + " frame has 1 to "
-                    + Limits.NAME_CHARACTERS + " characters, but had " + value.length() + ".");
+            throw BadInputException.malformed("The header " + header + " of a " + command + " frame must have 1 to " + Limits.NAME_CHARACTERS + " characters, but had " + value.length() + ".");
         }
         return value;
     }
@@ -65,7 +64,7 @@ record StompFrame(StompCommand command, Map<String, String> headers, Body body) 
         long number = number(header);
         if (number < 1) {
             throw BadInputException.malformed(
-                    "The header " + header + " of a " + command + " frame is at least 1, but was " + number + ".");
+                    "The header " + header + " of a " + command + " frame must be at least 1, but was " + number + ".");
         }
         return number;
     }

@@ -17,22 +17,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A pipe as STOMP over a WebSocket. Bytes go through {@link WebSocketCodec}, {@link FrameReader} and {@link Conversation} to the listener, and back
- * through {@link MessagePacker}.
+ * A pipe that uses STOMP over a WebSocket. Incoming bytes pass through {@link WebSocketCodec}, {@link FrameReader} and
+ * {@link Conversation} to the listener. Outgoing frames pass through {@link MessagePacker}.
  *
- * <p>The listener is called on the thread of the loop. Its call of {@code closed} is a task of its own there, because the caller of
- * {@link #close} may hold locks.
+ * <p>The listener is called on the loop thread. Its {@code closed} callback runs as a separate task, because the caller
+ * of {@link #close} may hold locks.
  */
 final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listener, Conversation.Listener {
 
     private static final Logger LOG = LoggerFactory.getLogger(StompPipe.class);
 
-    /** If two writes are closer than this, the loop asks for the next one. Frames that come until then go together. */
+    /**
+     * If two writes are closer together than this, the next write is requested from the loop thread, so that frames
+     * arriving in the meantime are batched.
+     */
     private static final long BUSY_NANOS = 100_000;
 
     final Conversation conversation;
 
-    /** Completes when the listener has been told of the end. */
+    /** Completes when the listener has been notified of the close. */
     final CompletableFuture<Void> end = new CompletableFuture<>();
 
     private final Connection connection;
@@ -51,10 +54,10 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
     private volatile long lastWrite;
     private volatile @Nullable String farewell;
 
-    // On the thread of the loop
+    // Confined to the loop thread
     private long bytesBeforeAcceptance;
 
-    /** @param isClient whether this process has dialed */
+    /** @param isClient whether this instance dialed the connection */
     StompPipe(
             Connection connection,
             boolean isClient,
@@ -71,7 +74,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
         this.packer = new MessagePacker(conversation);
     }
 
-    /** Reads from the connection from now on. On the thread of the loop. */
+    /** Starts reading from the connection. Must be called on the loop thread. */
     void open(ByteBuffer first) {
         connection.readBy(this);
         guarded(() -> listener.opened(this));
@@ -110,7 +113,10 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
         }
     }
 
-    /** A dialer calls this only after its listener has checked the hub's frames, as any server can claim acceptance. */
+    /**
+     * A dialer calls this only after its listener has checked the hub's frames, because any server can claim
+     * acceptance.
+     */
     private void noteAcceptance() {
         if (!connection.acceptedOrClosed.isDone() && conversation.isAccepted() && !closing.get()) {
             connection.acceptedOrClosed.complete(null);
@@ -131,7 +137,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
                 if (failure == null) {
                     sent.run();
                 } else {
-                    broken("nothing can be sent any more: " + Texts.failure(failure));
+                    broken("sending failed: " + Texts.failure(failure));
                 }
             });
         }
@@ -146,7 +152,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
         if (waitingReplies.get() >= Limits.WAITING_REPLIES) {
             throw new BadInputException(
                     Cause.TOO_MANY,
-                    "It asks for receipts and reads none: " + Limits.WAITING_REPLIES + " of them wait.");
+                    "The client requests receipts but does not read them: " + Limits.WAITING_REPLIES + " are pending.");
         }
         reply(packer.pack(frame, text));
     }
@@ -158,7 +164,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
 
     @Override
     public void beat(Duration interval) {
-        // Somewhat early, as the way there takes time
+        // Send slightly early to allow for network latency
         connection.after(interval.multipliedBy(4).dividedBy(5), () -> {
             if (!ended.get()) {
                 if (waitingReplies.get() == 0) {
@@ -175,7 +181,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
         try {
             webSocket.read(bytes);
         } catch (WebSocketCodec.Violation e) {
-            refuse(e.code, Cause.MALFORMED, "the other end breaks the rules of WebSockets: " + e.getMessage());
+            refuse(e.code, Cause.MALFORMED, "the other end violated the WebSocket protocol: " + e.getMessage());
         }
         noteAcceptance();
         if (!connection.acceptedOrClosed.isDone()) {
@@ -190,7 +196,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
         }
     }
 
-    /** Fails the WebSocket: sends a close frame, and cuts the connection without waiting for the answer. */
+    /** Fails the WebSocket: sends a close frame and drops the connection without waiting for a response. */
     private void refuse(int code, Cause cause, String reason) {
         boolean isFirstReason = closing.compareAndSet(false, true);
         sendClose(code, reason);
@@ -200,7 +206,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
         broken(reason);
     }
 
-    /** A client that sends text messages gets text messages. */
+    /** A client that sends text messages also receives text messages. */
     @Override
     public void data(ByteBuffer bytes, boolean asText) {
         text |= asText;
@@ -211,7 +217,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
         });
     }
 
-    /** Not answered while an earlier answer waits to be read. */
+    /** Ignores the ping while an earlier pong is still pending. */
     @Override
     public void ping(byte[] payload) {
         if (pongWaits.compareAndSet(false, true)) {
@@ -235,19 +241,19 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
                 call.run();
             }
         } catch (RuntimeException e) {
-            LOG.error("The link to {} is closed because of a fault in this library. Please report it.", remote(), e);
-            broken("a fault here: " + Texts.reason(e.toString()));
+            LOG.error("The link to {} was closed because of a bug in this library. Please report this.", remote(), e);
+            broken("internal error: " + Texts.reason(e.toString()));
         }
     }
 
     @Override
     public void close() {
         if (closing.compareAndSet(false, true)) {
-            leave("closed here", "");
+            leave("closed locally", "");
         }
     }
 
-    /** Closes after what the loop is about to write. */
+    /** Closes the pipe after the loop's pending writes. */
     void closeSoon() {
         loop.execute(this::close);
     }
@@ -255,15 +261,15 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
     @Override
     public void disconnected() {
         if (closing.compareAndSet(false, true)) {
-            leave("the other end took its leave", "");
+            leave("the other end disconnected", "");
         }
     }
 
     /**
-     * Closes the WebSocket after everything that was sent, and cuts the connection if the other end does not answer.
+     * Closes the WebSocket after all pending writes, and drops the connection if the remote end does not respond.
      *
-     * @param reason for the listener
-     * @param said to the other end
+     * @param reason the reason reported to the listener
+     * @param said the reason sent to the remote end
      */
     private void leave(String reason, String said) {
         farewell = reason;
@@ -288,7 +294,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
         broken("the connection broke: " + Texts.failure(failure));
     }
 
-    /** Cuts the connection. Idempotent. */
+    /** Drops the connection. Idempotent. */
     void broken(String reason) {
         if (ended.compareAndSet(false, true)) {
             closing.set(true);
@@ -302,7 +308,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
         try {
             listener.closed(reason);
         } catch (RuntimeException e) {
-            LOG.error("The end of the link to {} was not taken note of. Please report it.", remote(), e);
+            LOG.error("Failed to process the closing of the link to {}. Please report this.", remote(), e);
         } finally {
             end.complete(null);
         }

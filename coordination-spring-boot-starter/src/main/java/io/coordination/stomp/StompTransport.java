@@ -12,19 +12,19 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundle;
 
 /**
- * Pipes as STOMP 1.2 over WebSocket, on sockets of its own, apart from the application's server.
+ * A transport that uses STOMP 1.2 over WebSocket, on its own sockets and independently of the application's server.
  *
- * <p>Threads: any. Its own is a daemon named {@code coordination-link}. Errors: {@code dial} reports
- * them to the listener, {@code listen} throws {@link LinkException}.
+ * <p>Thread-safe. It runs one daemon thread named {@code coordination-link}. {@code dial} reports errors to the
+ * listener, whereas {@code listen} throws {@link LinkException}.
  */
 public final class StompTransport implements Transport {
 
     /**
-     * How a transport is set up.
+     * The settings of a transport.
      *
-     * @param port where to listen; 0 for any that is free
-     * @param address of the interface to listen at; null for all
-     * @param tls with a certificate of this process and the ones that it trusts, for both directions; null for none
+     * @param port the port to listen on, or 0 for any free port
+     * @param address the interface to listen on, or null for all interfaces
+     * @param tls this instance's certificate and the trusted certificates, used in both directions; null to disable TLS
      */
     public record Settings(
             int port,
@@ -33,25 +33,28 @@ public final class StompTransport implements Transport {
 
         public Settings {
             if (port < 0 || port > 65_535) {
-                throw new IllegalArgumentException("A port is 0 to 65535, but was " + port + ".");
+                throw new IllegalArgumentException("The port must be 0 to 65535, but was " + port + ".");
             }
         }
 
-        /** {@return settings without TLS, at all interfaces; port 0 is any that is free} */
+        /** {@return settings that listen on all interfaces without TLS; port 0 selects any free port} */
         public static Settings ofPort(int port) {
             return new Settings(port, null, null);
         }
     }
 
     /**
-     * Is told of each connection that was refused before there was a pipe, or closed to make room for another.
+     * Notified of each connection that is refused before a pipe exists, or is evicted in favor of another connection.
      *
-     * <p>Threads: that of the transport. Blocking: must not, and must not throw.
+     * <p>Called on the transport's thread. Implementations must not block or throw exceptions.
      */
     @FunctionalInterface
     public interface Refusals {
 
-        /** A connection from this address was refused. The cause is for counting, the reason for people. */
+        /**
+         * Called when a connection from the given address was refused. The cause is intended for metrics, and the
+         * reason is human-readable.
+         */
         void refused(Cause cause, String reason, String remote);
     }
 
@@ -65,9 +68,9 @@ public final class StompTransport implements Transport {
     private volatile @Nullable Hub hub;
 
     /**
-     * A transport that does nothing yet.
+     * Creates an idle transport.
      *
-     * @throws LinkException if the SSL bundle has no certificate, or does not say which ones it trusts
+     * @throws LinkException if the SSL bundle has no key store or no trust store
      */
     public StompTransport(Settings settings, Refusals refusals) {
         this.settings = settings;
@@ -79,19 +82,21 @@ public final class StompTransport implements Transport {
     }
 
     /**
-     * Replaces the certificates of {@link Settings#tls()} for links that are opened from now on. Open links stay.
+     * Replaces the certificates of {@link Settings#tls()} for new links. Existing links stay open.
      *
-     * @throws LinkException if the SSL bundle has no certificate, or does not say which ones it trusts
+     * @throws LinkException if the SSL bundle has no key store or no trust store
      */
     public void renew(SslBundle renewed) {
         tls = Tls.of(renewed);
     }
 
-    /** {@return the port it listens at} Throws {@link IllegalStateException} if it does not listen. */
+    /**
+     * {@return the port that this transport listens on} Throws {@link IllegalStateException} if it is not listening.
+     */
     public int port() {
         Hub listening = hub;
         if (listening == null) {
-            throw new IllegalStateException("It does not listen. Call listen(...) first.");
+            throw new IllegalStateException("The transport is not listening. Call listen(...) first.");
         }
         return listening.port;
     }
@@ -99,7 +104,7 @@ public final class StompTransport implements Transport {
     @Override
     public void listen(Acceptor acceptor) {
         if (hub != null || closed.get()) {
-            throw new IllegalStateException("It listens already, or is closed.");
+            throw new IllegalStateException("The transport is already listening or is closed.");
         }
         hub = new Hub(
                 new InetSocketAddress(settings.address(), settings.port()),

@@ -3,20 +3,20 @@ package io.coordination.stomp;
 import io.coordination.runtime.LogText;
 import java.nio.charset.StandardCharsets;
 
-/** Makes text of other processes fit for logs, errors and close frames. */
+/** Sanitizes text received from other processes for use in logs, errors and close frames. */
 final class Texts {
 
-    /** A close frame has 125 bytes, two of which are the code. */
+    /** A close frame has at most 125 bytes, two of which are the code. */
     private static final int CLOSE_REASON_BYTES = 123;
 
     private Texts() {}
 
-    /** {@return the text as a reason for a listener: safe for a log, and short} */
+    /** {@return the text, truncated and safe to log, for use as the reason passed to a listener} */
     static String reason(String text) {
         return LogText.of(cut(text, Limits.REASON_CHARACTERS));
     }
 
-    /** Does not cut within a character. */
+    /** Never splits a surrogate pair. */
     static String cut(String text, int characters) {
         if (text.length() <= characters) {
             return text;
@@ -30,7 +30,7 @@ final class Texts {
         return message == null || message.isBlank() ? failure.getClass().getSimpleName() : reason(message);
     }
 
-    /** Cut so that it fits into a close frame. */
+    /** Truncates the reason to fit into a close frame. */
     static String closeReason(String reason) {
         String fits = cut(LogText.of(reason), CLOSE_REASON_BYTES);
         while (fits.getBytes(StandardCharsets.UTF_8).length > CLOSE_REASON_BYTES) {

@@ -14,15 +14,14 @@ import tlschannel.TlsChannel;
 /** TLS for connections. */
 record Tls(SSLContext context, SslOptions options) {
 
-    /** Both ends show a certificate, and check that of the other. */
+    /** Creates a mutual TLS configuration, in which each end presents a certificate and verifies the other's. */
     static Tls of(SslBundle bundle) {
         if (bundle.getStores().getKeyStore() == null) {
             throw new LinkException(
                     "The SSL bundle of the links has no certificate for this instance. Configure its keystore.", null);
         } else if (bundle.getStores().getTrustStore() == null) {
             throw new LinkException(
-                    "The SSL bundle of the links does not say which certificates it trusts, so that one of any public authority"
-                            + " would do. Configure its truststore.",
+                    "The SSL bundle of the links does not specify which certificates it trusts, so a" + " certificate from any public authority would be accepted." + " Configure its truststore.",
                     null);
         }
         Tls tls = new Tls(bundle.createSslContext(), bundle.getOptions());
@@ -30,19 +29,18 @@ record Tls(SSLContext context, SslOptions options) {
             SSLEngine unused = tls.configured(tls.context.createSSLEngine(), true);
         } catch (IllegalArgumentException e) {
             throw new LinkException(
-                    "The SSL bundle of the links has a cipher or protocol that this JVM does not know: "
-                            + e.getMessage(),
+                    "The SSL bundle of the links has a cipher or protocol that this JVM does not" + " support: " + e.getMessage(),
                     e);
         }
         return tls;
     }
 
-    /** Without a certificate of this process, and with the authorities that this JVM trusts. */
+    /** Creates a configuration that has no certificate for this instance and uses the JVM's trusted authorities. */
     static Tls ofThisJvm() {
         try {
             return new Tls(SSLContext.getDefault(), SslOptions.NONE);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("This JVM has no TLS: " + e.getMessage(), e);
+            throw new IllegalStateException("This JVM does not support TLS: " + e.getMessage(), e);
         }
     }
 

@@ -11,8 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 
 /**
- * Frames of WebSockets (RFC 6455). An instance reads them from bytes in pieces of any size, and passes on the data of a message piece by piece.
- * Static methods write them.
+ * Encodes and decodes WebSocket frames (RFC 6455). A codec object decodes byte chunks of any size and passes message
+ * data on incrementally. The static methods encode frames.
  */
 final class WebSocketCodec {
 
@@ -23,7 +23,7 @@ final class WebSocketCodec {
     private static final int PING = 9;
     static final int PONG = 10;
 
-    // Codes of close frames
+    // Close codes
     static final int NORMAL = 1000;
     private static final int PROTOCOL_ERROR = 1002;
     private static final int INVALID_TEXT = 1007;
@@ -40,15 +40,15 @@ final class WebSocketCodec {
     private static final int LONGEST_HEAD = 14;
     private static final int DECODED_AT_ONCE = 512;
 
-    /** Keys must not be predictable, or others could choose the bytes on the wire. */
+    /** Masking keys must be unpredictable, or an attacker could control the bytes on the wire. */
     private static final SecureRandom KEYS = new SecureRandom();
 
-    /** The other end breaks a rule of RFC 6455. */
+    /** Thrown when the remote end violates RFC 6455. */
     static final class Violation extends ProtocolException {
 
         private static final long serialVersionUID = 1L;
 
-        /** For the close frame. */
+        /** The code to send in the close frame. */
         final int code;
 
         Violation(int code, String problem) {
@@ -59,12 +59,12 @@ final class WebSocketCodec {
 
     interface Listener {
 
-        /** A piece of a message came. */
+        /** Called when a chunk of a message has been received. */
         void data(ByteBuffer bytes, boolean text);
 
         void ping(byte[] payload);
 
-        /** The other end has closed the WebSocket. */
+        /** Called when the remote end has closed the WebSocket. */
         void closed(String reason);
     }
 
@@ -87,13 +87,13 @@ final class WebSocketCodec {
     private long left;
     private boolean isInPayload;
 
-    /** @param isMasked whether the other end has to mask what it sends, as clients do */
+    /** @param isMasked whether the remote end must mask its frames, as clients do */
     WebSocketCodec(boolean isMasked, Listener listener) {
         this.isMasked = isMasked;
         this.listener = listener;
     }
 
-    /** Takes all of these bytes, and changes them. Ignores those after a close frame. */
+    /** Consumes all of the given bytes and unmasks them in place. Bytes after a close frame are ignored. */
     void read(ByteBuffer bytes) throws Violation {
         while (bytes.hasRemaining() && !isClosed) {
             if (isInPayload) {
@@ -128,17 +128,17 @@ final class WebSocketCodec {
                 : length == LENGTH_OF_EIGHT_BYTES ? head.getLong(2) : length;
         key = masked ? Integer.reverseBytes(head.getInt(head.position() - Integer.BYTES)) : 0;
         head.clear();
-        require((first & RESERVED) == 0, "a frame has bits of an extension that was not agreed to");
-        require(masked == isMasked, isMasked ? "a frame of a client is not masked" : "a frame of a server is masked");
-        require(left >= 0, "a frame has a length below 0");
+        require((first & RESERVED) == 0, "a frame sets the bits of an extension that was not negotiated");
+        require(masked == isMasked, isMasked ? "a client frame is not masked" : "a server frame is masked");
+        require(left >= 0, "a frame has a negative length");
         if (kind >= CLOSE) {
-            require(kind <= PONG, "a frame is of the unknown kind " + kind);
-            require(isLast && left <= LONGEST_CONTROL, "a control frame is in parts or too long");
+            require(kind <= PONG, "a frame has the unknown opcode " + kind);
+            require(isLast && left <= LONGEST_CONTROL, "a control frame is fragmented or too long");
         } else {
-            require(kind <= BINARY, "a frame is of the unknown kind " + kind);
+            require(kind <= BINARY, "a frame has the unknown opcode " + kind);
             require(
                     (kind == CONTINUATION) == (message != 0),
-                    "a message begins within another, or goes on without one");
+                    "a message begins inside another message, or a continuation frame has no message" + " to continue");
             message = kind == CONTINUATION ? message : kind;
         }
         isInPayload = true;
@@ -193,14 +193,14 @@ final class WebSocketCodec {
                 listener.closed(closeReason(payload));
             }
         } else if (isLast) {
-            requireUtf8(message == BINARY || halfCharacter.position() == 0, "a text ends within a character");
+            requireUtf8(message == BINARY || halfCharacter.position() == 0, "a text message ends in the middle of a character");
             message = 0;
         }
     }
 
-    /** @param payload of a close frame: nothing, or a code and perhaps a text */
+    /** @param payload the payload of a close frame: empty, or a code optionally followed by text */
     private static String closeReason(byte[] payload) throws Violation {
-        require(payload.length != 1, "a reason to close has half a code");
+        require(payload.length != 1, "a close frame has an incomplete code");
         ByteBuffer bytes = ByteBuffer.wrap(payload);
         int code = bytes.hasRemaining() ? bytes.getShort() & 0xffff : NORMAL;
         require(isCloseCode(code), "a close frame must not have the code " + code);
@@ -213,12 +213,12 @@ final class WebSocketCodec {
                 + (text.isBlank() ? "" : ": " + LogText.of(text));
     }
 
-    /** The codes of section 7.4 that may be sent, and 1012 to 1014, which IANA has registered since. */
+    /** Accepts the codes from section 7.4 that may be sent, and 1012 to 1014, which IANA registered later. */
     private static boolean isCloseCode(int code) {
         return (code >= 1000 && code <= 1003) || (code >= 1007 && code <= 1014) || (code >= 3000 && code <= 4999);
     }
 
-    /** A character may begin in one piece and end in the next. */
+    /** A character may span two chunks. */
     private void requireText(ByteBuffer piece) throws Violation {
         CharBuffer unused = CharBuffer.allocate(DECODED_AT_ONCE);
         while (halfCharacter.position() > 0 && piece.hasRemaining()) {
@@ -229,16 +229,16 @@ final class WebSocketCodec {
         halfCharacter.put(piece);
     }
 
-    /** Leaves only the bytes of an incomplete character. */
+    /** Consumes all bytes except those of a trailing incomplete character. */
     private void decode(ByteBuffer bytes, CharBuffer unused) throws Violation {
         CoderResult result;
         do {
             result = characters.decode(bytes, unused.clear(), false);
         } while (result.isOverflow());
-        requireUtf8(!result.isError(), "a text is no UTF-8");
+        requireUtf8(!result.isError(), "a text message is not valid UTF-8");
     }
 
-    /** The head of a frame with this payload, which a client masks. */
+    /** Returns the frame head for this payload. For a client, also masks the payload in place. */
     static ByteBuffer head(int kind, ByteBuffer payload, boolean isClient) {
         int length = payload.remaining();
         int masked = isClient ? MASKED : 0;
@@ -266,7 +266,7 @@ final class WebSocketCodec {
                 .flip();
     }
 
-    /** Masks the bytes between position and limit, or removes their mask.  */
+    /** Masks or unmasks the bytes between position and limit. */
     private static void mask(ByteBuffer bytes, int key) {
         ByteBuffer view = bytes.slice().order(ByteOrder.LITTLE_ENDIAN);
         int next = 0;

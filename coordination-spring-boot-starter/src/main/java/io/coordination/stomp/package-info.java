@@ -1,4 +1,7 @@
-/** Links between instances as STOMP 1.2 over WebSocket. Begin reading at {@code StompTransport}; what goes over the wire is in {@code docs/wire.md}. */
+/**
+ * Links between instances, using STOMP 1.2 over WebSocket. Start reading at {@code StompTransport}. The wire format is
+ * described in {@code docs/wire.md}.
+ */
 @NullMarked
 package io.coordination.stomp;
 
