@@ -2,16 +2,19 @@ package io.coordination;
 
 import org.jspecify.annotations.Nullable;
 
-/** The root of what coordination throws at its users. Each message says what happened, to which name, and what to do. */
+/**
+ * Base class of the exceptions that this library throws. Each message states what happened, which name it concerns, and
+ * what to do.
+ */
 public abstract class CoordinationException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
     /**
-     * An exception with its text and what has caused it, which may be null.
+     * Creates an exception with a message and an optional cause.
      *
      * @param message what happened, and what to do
-     * @param cause null if there is none
+     * @param cause the cause, or {@code null} if there is none
      */
     protected CoordinationException(String message, @Nullable Throwable cause) {
         super(message, cause);

@@ -5,15 +5,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
 /**
- * One run of one application instance: its configured name and the incarnation of this run. A restart is another process,
- * so nothing that an earlier run was granted is ever taken for this run's.
+ * Identifies one run of an application instance by its configured name and the incarnation of that run. A restart
+ * creates a new process id, so nothing granted to an earlier run is ever attributed to the current one.
  *
- * @param nodeId the configured name of the instance, 1 to 128 characters without control characters and half surrogate pairs
- * @param incarnation rises with every start of the instance
+ * @param nodeId the configured name of the instance: 1 to 128 characters, without control characters or unpaired
+ *     surrogates
+ * @param incarnation a number that increases with every start of the instance
  */
 public record ProcessId(String nodeId, long incarnation) implements Comparable<ProcessId> {
 
-    /** The most characters of a node id. */
+    /** The maximum length of a node id, in characters. */
     public static final int LONGEST_NODE_ID = 128;
 
     public ProcessId {
@@ -24,15 +25,14 @@ public record ProcessId(String nodeId, long incarnation) implements Comparable<P
                         && (nodeId.chars().anyMatch(Character::isISOControl)
                                 || !StandardCharsets.UTF_8.newEncoder().canEncode(nodeId))) {
             throw new IllegalArgumentException(
-                    "A node id has 1 to " + LONGEST_NODE_ID
-                            + " characters, is not blank, and has no control characters and no half surrogate pairs. Set coordination.node-id to such a name.");
+                    "A node id must have 1 to " + LONGEST_NODE_ID + " characters, must not be blank, and must not contain control characters or" + " unpaired surrogates. Set coordination.node-id to a valid name.");
         }
         if (incarnation < 0) {
-            throw new IllegalArgumentException("An incarnation is not negative, but was " + incarnation + ".");
+            throw new IllegalArgumentException("The incarnation must not be negative, but was " + incarnation + ".");
         }
     }
 
-    /** Most are, and ids are read with each message. */
+    /** Fast path: most node ids are printable ASCII, and ids are parsed with every message. */
     private static boolean isPlain(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
@@ -43,19 +43,19 @@ public record ProcessId(String nodeId, long incarnation) implements Comparable<P
     }
 
     /**
-     * {@return the process that has this {@link #toString()}}
+     * {@return the process id parsed from its {@link #toString()} form}
      *
-     * @param text what it returned
-     * @throws IllegalArgumentException if no process has it
+     * @param text the text to parse
+     * @throws IllegalArgumentException if the text is not a valid process id
      */
     public static ProcessId parse(String text) {
         int slash = text.lastIndexOf('/');
-        // The exception quotes a text that is no number
+        // Sanitize the text, because a NumberFormatException would quote it
         String number = LogText.of(text.substring(slash + 1));
         return new ProcessId(text.substring(0, Math.max(0, slash)), Long.parseLong(number));
     }
 
-    // Written out, as that is faster, and each message looks up several processes
+    // Faster than the generated method, which matters because each message looks up several processes
     @Override
     public boolean equals(Object other) {
         return other instanceof ProcessId id && incarnation == id.incarnation && nodeId.equals(id.nodeId);

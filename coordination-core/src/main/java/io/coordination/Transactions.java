@@ -3,29 +3,34 @@ package io.coordination;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The transactions in which callers may be. Work that depends on the end of a transaction waits for it. */
+/**
+ * Abstraction over the transactions in which callers may run. Work that depends on the outcome of a transaction waits
+ * for it to complete.
+ */
 @FunctionalInterface
 public interface Transactions {
 
-    /** For an application without transactions: no thread is ever in one. */
+    /** An implementation for applications without transactions: no thread ever has one. */
     Transactions NONE = ended -> null;
 
     /**
-     * Tells how the transaction of the calling thread ends.
+     * Registers a callback for the completion of the calling thread's transaction.
      *
-     * @param ended called once after the end, when the thread has no transaction; with true if it was committed, or may
-     *     have been. The last callback runs first
-     * @return cancels the callback; null if the thread has no transaction, and it will never run
+     * @param ended called once after completion, when the thread no longer has a transaction, with true if the
+     *     transaction was or may have been committed. Callbacks run in reverse order of registration
+     * @return a handle that cancels the callback, or {@code null} if the thread has no transaction, in which case the
+     *     callback never runs
      */
     @Nullable
     Runnable join(Consumer<Boolean> ended);
 
     /**
-     * Tells whether the present work of the calling thread's transaction was committed. Callbacks run after the end, in
-     * the order in which they were added.
+     * Registers a callback that reports whether the current work of the calling thread's transaction was committed.
+     * Callbacks run after completion, in order of registration.
      *
-     * @param committed called once, with false also if the outcome is unknown
-     * @return cancels the callback; null if the thread has no transaction, and it will never run
+     * @param committed called once; receives false if the work was rolled back or the outcome is unknown
+     * @return a handle that cancels the callback, or {@code null} if the thread has no transaction, in which case the
+     *     callback never runs
      */
     @Nullable
     default Runnable afterCompletion(Consumer<Boolean> committed) {
@@ -33,19 +38,20 @@ public interface Transactions {
     }
 
     /**
-     * Called within a callback: whether a new transaction can begin while the ended one still has its connection. If not,
-     * the caller begins it on another thread.
+     * Returns whether a new transaction can begin while the completed one still holds its connection. Called from
+     * within a callback. If it returns false, the caller begins the transaction on another thread.
      *
-     * @return true if that is not known
+     * @return whether a spare connection is available, or true if that is unknown
      */
     default boolean hasRoom() {
         return true;
     }
 
     /**
-     * Takes the calling thread out of a transaction that has ended while others are told of the end. A write in it may then be lost.
+     * Detaches the calling thread from a completed transaction whose callbacks are still running. A write in such a
+     * transaction could be lost.
      *
-     * @return puts the thread back
+     * @return an action that reattaches the thread
      */
     default Runnable leaveEnded() {
         return () -> {};

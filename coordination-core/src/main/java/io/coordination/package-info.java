@@ -1,4 +1,4 @@
-/** Types that all parts share: the id of a process, transactions, and the root of the exceptions. */
+/** Types shared by all parts of the library: the process id, the transaction abstraction, and the base exception. */
 @NullMarked
 package io.coordination;
 

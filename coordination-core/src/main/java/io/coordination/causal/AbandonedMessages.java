@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
 /**
- * Sends the messages that other processes have left in the outbox. Each process holds a lock while it runs. A process that gets the
- * lock of another one sends its messages. If that one runs after all, both may send a message, with the same id and in the same order.
+ * Sends the messages that other processes have left in the outbox. Each process holds a lock while it runs, and a
+ * process that acquires the lock of another process sends that process's messages. If the other process is in fact
+ * still running, both may send a message, but with the same id and in the same order.
  */
 final class AbandonedMessages {
 
@@ -39,10 +40,12 @@ final class AbandonedMessages {
     private final DistributedLockManager locks;
     private final Set<Inbox> inboxes = ConcurrentHashMap.newKeySet();
 
-    /** The lock of this process. */
+    /** The lease on this process's own lock. */
     private volatile @Nullable Lease own;
 
-    /** The oldest message of each process at the last look. A process whose oldest message has changed runs. */
+    /**
+     * The oldest message of each process at the last scan. A process whose oldest message has changed is still running.
+     */
     private volatile Map<ProcessId, Long> before = Map.of();
 
     private volatile long forgetAt = Long.MIN_VALUE;
@@ -55,7 +58,7 @@ final class AbandonedMessages {
         this.locks = locks;
     }
 
-    /** Removes senders from this inbox when none of their messages comes any more. */
+    /** Registers an inbox from which senders are removed once no more of their messages can arrive. */
     void watch(Inbox inbox) {
         inboxes.add(inbox);
     }
@@ -64,7 +67,7 @@ final class AbandonedMessages {
         messages.workers.execute(this::look);
     }
 
-    /** Other processes may send the messages of this one from now on. */
+    /** Releases the lock, after which other processes may send this process's messages. */
     void close() {
         isClosed = true;
         release();
@@ -94,15 +97,15 @@ final class AbandonedMessages {
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
         } catch (LockNotAcquiredException unavailable) {
-            log.debug("The outbox is searched later for messages of instances that have ended", unavailable);
+            log.debug("Postponed scanning the outbox for messages of terminated instances", unavailable);
         } catch (RuntimeException failure) {
-            // A stop ends a takeover, and leaves the rest in the outbox
+            // A shutdown aborts a takeover, and leaves the remaining messages in the outbox
             boolean isStopping = isClosed
                     || failure.getCause() instanceof NotConfirmedException
                     || failure.getCause() instanceof MessageRefusedException;
             log.atLevel(isStopping ? Level.DEBUG : Level.WARN)
                     .log(
-                            "The outbox was not searched for messages of instances that have ended: {}",
+                            "Could not scan the outbox for messages of terminated instances: {}",
                             failure.toString());
         }
         if (isClosed) {
@@ -112,7 +115,7 @@ final class AbandonedMessages {
         }
     }
 
-    /** Removes processes from inboxes that have ended, and have no messages in the outbox. */
+    /** Removes from the inboxes all processes that have terminated and have no messages in the outbox. */
     private void forget() throws InterruptedException {
         long now = messages.time.nanos();
         if (now < forgetAt) {
@@ -133,7 +136,7 @@ final class AbandonedMessages {
         }
     }
 
-    /** Takes the lock of a process. Null if it is held. */
+    /** Tries to acquire the lock of a process. Returns null if the lock is held. */
     private @Nullable Lease take(ProcessId process) throws InterruptedException {
         Resource resource = Resource.of(LOCK, process.toString());
         LockOptions options = locks.optionsFor(resource)
@@ -151,9 +154,9 @@ final class AbandonedMessages {
         }
         try (lease) {
             List<Row> page = outbox.first(owner, PAGE);
-            log.info("{} has ended and left messages in the outbox. This instance sends them.", owner);
+            log.info("{} has terminated and left messages in the outbox. This instance is sending them.", owner);
             while (!page.isEmpty() && !isClosed) {
-                // Messages that were sent belong to this process now, and are not in the next page
+                // Sent messages now belong to this process, so they do not appear in the next page
                 CompletableFuture.allOf(page.stream().map(this::send).toArray(CompletableFuture[]::new))
                         .join();
                 page = outbox.first(owner, PAGE);

@@ -5,7 +5,7 @@ import io.coordination.causal.MessageObserver.DropReason;
 import io.coordination.causal.SyncMessage.Published;
 import io.coordination.time.Alarm;
 
-/** Takes the messages of other processes, and drops those that are impossible, known, or too many. */
+/** Accepts messages from other processes, and drops those that are invalid, are duplicates, or exceed the limits. */
 record Arrivals(
         KnownProcesses processes,
         MessageSettings settings,
@@ -40,7 +40,7 @@ record Arrivals(
         }
     }
 
-    /** Drops a message, and asks for it later. */
+    /** Drops a message, and requests it again later. */
     private void postpone(SenderLog log, long number, DropReason reason, long now) {
         outlet.drop(reason);
         log.learn(number);
@@ -82,7 +82,10 @@ record Arrivals(
         }
     }
 
-    /** Whether the sender is another process, and knows only messages of this one that exist. */
+    /**
+     * Returns whether the sender is another process, and the message depends only on messages that this process has
+     * actually published.
+     */
     private boolean isPossible(Published message) {
         for (MessageId each : message.dependencies()) {
             if (each.sender().equals(processes.self) && each.number() > processes.own.known()) {

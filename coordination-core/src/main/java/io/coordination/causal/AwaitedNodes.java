@@ -7,25 +7,32 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Nodes that may run, but do not count because this process has not heard that they take part. No message is forgotten while a
- * node is awaited. Each node is awaited for the patience at most, and no publisher waits for it.
+ * Tracks instances that may be running but do not count yet, because this process has not learned that they have
+ * joined. No message is discarded while an instance is awaited. Each instance is awaited for at most
+ * {@link MessageSettings#patience()}, and no publisher waits for it.
  */
 final class AwaitedNodes {
 
-    /** No node id is empty. */
+    /** Cannot collide with a node id, which is never empty. */
     private static final String ANY_WORKER = "";
 
-    /** Twice the longest pause between the dials of a worker without links. */
+    /** Twice the maximum interval between the connection attempts of a worker without links. */
     private static final long WORKERS_DIAL = 1_000_000_000;
 
     private final KnownProcesses processes;
     private final long patience;
     private final Outlet outlet;
 
-    /** Nodes that are awaited until their own digest says that they take part, with the time at which the wait ends. */
+    /**
+     * The instances that are awaited until their own digest shows that they have joined, with the deadline of each
+     * wait.
+     */
     private final Map<String, Long> starting = new HashMap<>();
 
-    /** The same for nodes that were reached only through a process that has left. Any new way to them ends the wait. */
+    /**
+     * The instances that were reachable only through a process that has left, with the deadline of each wait. Any new
+     * route to them ends the wait.
+     */
     private final Map<String, Long> unreached = new HashMap<>();
 
     AwaitedNodes(KnownProcesses processes, MessageSettings settings, Outlet outlet) {
@@ -43,13 +50,19 @@ final class AwaitedNodes {
         outlet.wakeBy(now + patience);
     }
 
-    /** This process has begun among listed nodes. Workers are not listed, and may be about to dial it. */
+    /**
+     * Called when this process has joined a cluster with a member list. Workers are not listed, and may be about to
+     * connect.
+     */
     void addWorkers(long now) {
         starting.put(ANY_WORKER, now + WORKERS_DIAL);
         outlet.wakeBy(now + WORKERS_DIAL);
     }
 
-    /** A process has said goodbye. It may have been the only one that kept messages for the processes in its last digest. */
+    /**
+     * Called when a process has announced that it is leaving. It may have been the only process that retained messages
+     * for the processes in its last digest.
+     */
     void left(ProcessId process, Digest last, long now) {
         SenderLog log = processes.log(process);
         if (log != null) {
@@ -76,7 +89,7 @@ final class AwaitedNodes {
                                 remote.process.equals(process) || remote.linked && remote.isLinkedTo(process));
     }
 
-    /** A process that takes part has sent a digest. */
+    /** Called when a joined process has sent a digest. */
     void heard(ProcessId process, Digest digest) {
         starting.remove(process.nodeId());
         if (!unreached.isEmpty()) {
@@ -87,7 +100,7 @@ final class AwaitedNodes {
         }
     }
 
-    /** Returns whether a wait has ended. */
+    /** Returns whether a wait has expired. */
     boolean tick(long now) {
         boolean hasExpired = expire(starting, now);
         return expire(unreached, now) || hasExpired;

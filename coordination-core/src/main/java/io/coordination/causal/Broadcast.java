@@ -20,10 +20,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Causal broadcast, as one process takes part in it. A pure state machine: each step is given the time, and its effects go to an
- * {@link Outlet}. Not safe for several threads.
+ * One process's part in the causal broadcast protocol. A pure state machine: each step receives the current time, and
+ * sends its effects to an {@link Outlet}. Not thread-safe.
  *
- * <p>Each process keeps all messages until everybody has handled them. So it can repeat a message after its sender has died.
+ * <p>Each process retains all messages until every process has handled them, so it can retransmit a message after the
+ * sender has died.
  */
 final class Broadcast {
 
@@ -62,22 +63,25 @@ final class Broadcast {
     }
 
     /**
-     * To be followed by {@link #tick}.
+     * Starts joining. The caller must call {@link #tick} afterwards.
      *
-     * @param areRunning whether all of these nodes are known to run now
-     * @param nodes the others that are listed or registered
+     * @param areRunning whether all of these instances are known to be running now
+     * @param nodes the node ids of the other listed or registered instances
      */
     void start(boolean areRunning, Collection<String> nodes, long now) {
         nodes.forEach(node -> awaited.add(node, now));
         joining.start(areRunning ? Set.copyOf(nodes) : null, now);
     }
 
-    /** Tells all others not to wait for this process. */
+    /** Notifies all other processes that they need not wait for this process. */
     void sayGoodbye() {
         digests.send(processes.remotes.values(), Phase.LEAVING);
     }
 
-    /** Tells all others not to wait for this process, and to keep its messages for the next process of its node. */
+    /**
+     * Notifies all other processes that they need not wait for this process, but must retain its messages for the next
+     * process with its node id.
+     */
     void sayStopped() {
         digests.send(processes.remotes.values(), phase());
         processes.remotes.keySet().forEach(process -> outlet.send(process, new StopNotice.Stopped()));
@@ -90,8 +94,8 @@ final class Broadcast {
     // ---- publishing
 
     /**
-     * Whether this process takes part. It does not while it lacks messages that are part of the state that it took over: other
-     * processes may lack them too, and would be given its later messages without them.
+     * Returns whether this process may publish. It may not while it lacks messages that are contained in the state it
+     * took over: other processes may lack them too, and would receive its later messages without them.
      */
     boolean mayPublish() {
         return joining.isJoined() && processes.ahead().isEmpty();
@@ -113,7 +117,9 @@ final class Broadcast {
         return hasRoom && mayPublish();
     }
 
-    /** Gives up the messages of stopped processes before they delay a publisher. Returns whether it has done so. */
+    /**
+     * Discards the messages retained for stopped processes before they delay a publisher. Returns whether it did so.
+     */
     private boolean makeRoom(long now) {
         boolean isNeeded = processes.keepsForStopped() && window.keepsTooMuch();
         if (isNeeded) {
@@ -146,7 +152,7 @@ final class Broadcast {
         }
         remote.linked = true;
         if (!remote.isJoined()) {
-            // It may have joined since the last link, so it counts until its next digest
+            // The remote process may have joined since the last link, so it counts until its next digest
             remote.phase = null;
         }
         processes.mayLackLinks();
@@ -155,9 +161,9 @@ final class Broadcast {
         remote.heardAt = now;
         remote.isPushing = false;
         remote.pushAgainAt = now;
-        // Messages on their way are lost when a link breaks
+        // Messages in flight are lost when a link breaks
         remote.pushed = remote.progress(processes.self).delivered();
-        // It may not have heard of some senders yet
+        // The remote process may not know all senders yet
         stability.updateAll();
         digests.sendBy(remote, now);
     }
@@ -175,7 +181,7 @@ final class Broadcast {
         }
     }
 
-    /** The process has stopped normally. Changes nothing if it has said goodbye. */
+    /** Called when a process has stopped normally. Has no effect if it has announced that it is leaving. */
     void stopped(ProcessId process, long now) {
         RemoteProcess remote = processes.remotes.get(process);
         if (remote != null && !remote.isStopped) {
@@ -206,7 +212,7 @@ final class Broadcast {
         return remote;
     }
 
-    // ---- messages of other processes
+    // ---- messages from other processes
 
     void received(ProcessId from, List<SyncMessage> messages, long now) {
         RemoteProcess remote = processes.remotes.get(from);
@@ -277,7 +283,7 @@ final class Broadcast {
         if (remote.isJoined()) {
             awaited.heard(from, digest);
         } else if (remote.phase == Phase.RESYNCING) {
-            // Its donor may not reach this process. Without this it could lack messages again after each cut
+            // Its donor may not reach this process. Without this wait, it could lack messages again after each cut
             awaited.add(from.nodeId(), now);
         }
         remote.over.removeIf(process -> !remote.waitsFor(process));
@@ -294,7 +300,7 @@ final class Broadcast {
         }
     }
 
-    /** Another process says that there are messages of a sender. */
+    /** Processes another process's report that a sender has published messages. */
     private void learn(RemoteProcess from, Progress progress, long now) {
         ProcessId sender = progress.process();
         if (sender.equals(processes.self)) {
@@ -321,7 +327,7 @@ final class Broadcast {
         }
     }
 
-    /** Another process no longer keeps messages that this one has asked for. */
+    /** Called when another process no longer retains messages that this process has requested. */
     private void forgotten(ProcessId from, Forgotten forgotten, long now) {
         RemoteProcess remote = processes.remotes.get(from);
         SenderLog log = processes.log(forgotten.sender());
@@ -343,7 +349,11 @@ final class Broadcast {
 
     // ---- time
 
-    /** @param isAlone whether the channel has looked for other processes, and found none */
+    /**
+     * Runs the timers that are due.
+     *
+     * @param isAlone whether the channel has searched for other processes and found none
+     */
     void tick(boolean isAlone, long now) {
         if (awaited.tick(now)) {
             stability.updateAll();

@@ -9,16 +9,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers each message after all that happened before it. A sender whose next message has to wait for another sender is looked at
- * again when a message of that one is delivered, and not before.
+ * Delivers each message after all messages that happened before it. If a sender's next message must wait for another
+ * sender, it is checked again only when a message from that other sender is delivered.
  *
- * <p>Source: K. Birman, A. Schiper, P. Stephenson, "Lightweight causal and atomic group multicast", ACM TOCS 9(3), 1991.
+ * <p>Source: K. Birman, A. Schiper, P. Stephenson, "Lightweight causal and atomic group multicast", ACM TOCS 9(3),
+ * 1991.
  */
 final class CausalOrder<K> {
 
     private final Map<K, Set<K>> waiting = new HashMap<>();
 
-    /** Delivers what can be delivered, now that a sender has a new message. */
+    /** Delivers all messages that have become deliverable now that a sender has a new message. */
     void advance(K sender, Senders<K> senders) {
         Queue<K> due = new ArrayDeque<>(0);
         for (K next = sender; next != null; next = due.poll()) {
@@ -37,7 +38,7 @@ final class CausalOrder<K> {
         }
     }
 
-    /** The senders whose next messages waited for this one. */
+    /** Removes and returns the senders whose next messages were waiting for the given sender. */
     Set<K> removeWaitingFor(K sender) {
         Set<K> woken = waiting.remove(sender);
         return woken == null ? Set.of() : woken;
@@ -45,10 +46,13 @@ final class CausalOrder<K> {
 
     interface Senders<K> {
 
-        /** Whether the message after the last delivered one is there. */
+        /** Returns whether the message after the last delivered one has arrived. */
         boolean hasNext(K sender);
 
-        /** The sender of a message that has to be delivered before the next one of this sender; null if there is none. */
+        /**
+         * Returns the sender of a message that must be delivered before this sender's next message, or null if there is
+         * none.
+         */
         @Nullable
         K waitsFor(K sender);
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Vector clocks as bytes: how many entries, then each name and count. */
+/** The binary encoding of vector clocks: the number of entries, followed by the name and count of each entry. */
 final class ClockBytes extends WireReader {
 
     private static final int LEAST_BYTES_OF_AN_ENTRY = 3;

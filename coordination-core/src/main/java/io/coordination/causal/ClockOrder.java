@@ -7,13 +7,13 @@ package io.coordination.causal;
  * time and global states of distributed systems", 1989.
  */
 public enum ClockOrder {
-    /** It happens before the other one: no entry is larger, and one is smaller. */
+    /** This clock happens before the other: no entry is larger, and at least one is smaller. */
     BEFORE,
-    /** The other one happens before it. */
+    /** The other clock happens before this one. */
     AFTER,
     /** All entries are equal. */
     EQUAL,
-    /** Neither happens before the other. */
+    /** Neither clock happens before the other. */
     CONCURRENT;
 
     static ClockOrder of(boolean isLessSomewhere, boolean isMoreSomewhere) {
@@ -23,7 +23,7 @@ public enum ClockOrder {
         return isMoreSomewhere ? AFTER : EQUAL;
     }
 
-    /** {@return the same, seen from the other clock} */
+    /** {@return the same relation from the perspective of the other clock} */
     public ClockOrder reversed() {
         return switch (this) {
             case BEFORE -> AFTER;

@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Vector clocks as text for people, logs and headers. */
+/** The text encoding of vector clocks, used for display, logs and headers. */
 final class ClockText {
 
     private ClockText() {}
@@ -56,7 +56,6 @@ final class ClockText {
 
     private static IllegalArgumentException malformed(String text, String entry) {
         return new IllegalArgumentException(
-                "A vector clock is written as a:3,b:1, sorted, with each member once, but \"" + LogText.of(entry)
-                        + "\" in \"" + LogText.of(text) + "\" is no such entry.");
+                "A vector clock must have the form a:3,b:1, sorted and with each member listed once," + " but \"" + LogText.of(entry) + "\" in \"" + LogText.of(text) + "\" is not a valid entry.");
     }
 }

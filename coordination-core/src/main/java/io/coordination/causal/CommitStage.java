@@ -8,14 +8,15 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Completes after a commit. A thread that waits for it before it has committed would wait for ever, and is given an exception instead.
+ * A future that completes after a commit. A thread that waits for it before committing would block forever, so it gets
+ * an exception instead.
  */
 final class CommitStage<T> extends CompletableFuture<T> {
 
     /** Identifies the calling thread. */
     private static final ThreadLocal<Object> CALLER = ThreadLocal.withInitial(Object::new);
 
-    /** Null after the transaction has ended. */
+    /** Identifies the committing thread; holds null once the transaction has ended. */
     private final AtomicReference<@Nullable Object> committer;
 
     CommitStage() {
@@ -26,7 +27,7 @@ final class CommitStage<T> extends CompletableFuture<T> {
         this.committer = committer;
     }
 
-    /** The calling thread is in a transaction that has to end first. */
+    /** Records that the calling thread's transaction must end before this stage can complete. */
     void waitForCommit() {
         committer.set(CALLER.get());
     }
@@ -53,7 +54,7 @@ final class CommitStage<T> extends CompletableFuture<T> {
         return super.join();
     }
 
-    /** Stages that depend on this one wait for the same commit. */
+    /** Dependent stages wait for the same commit. */
     @Override
     public <U> CompletableFuture<U> newIncompleteFuture() {
         return new CommitStage<>(committer);
@@ -62,7 +63,7 @@ final class CommitStage<T> extends CompletableFuture<T> {
     private void ensureThatItCanComplete() {
         if (!isDone() && committer.get() == CALLER.get()) {
             throw new IllegalStateException(
-                    "The message leaves after the commit, and this thread waits for it within the transaction. Wait after the commit.");
+                    "The message is sent after the commit, but this thread waits for it within the" + " transaction. Wait after the commit.");
         }
     }
 }

@@ -18,14 +18,15 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Publishes messages after the commit, one after another on a thread of its own. A thread that commits still has its connection, and
- * must not wait until others make room. So room is reserved before the commit, and each message is offered until it is taken.
+ * Publishes messages after the commit, sequentially on a dedicated thread. A committing thread still holds its
+ * connection, and must not wait for other instances to free capacity. Capacity is therefore reserved before the commit,
+ * and each message is retried until it is accepted.
  */
 class CommittedMessages {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.causal");
 
-    /** Bytes that are reserved for a message beside its payload. */
+    /** The bytes reserved for each message in addition to its payload. */
     private static final int OVERHEAD = 256;
 
     private static final int BATCH = 64;
@@ -38,10 +39,14 @@ class CommittedMessages {
     private final Semaphore room;
     private final List<PendingMessage> waiting = new ArrayList<>();
 
-    /** Completes when no message waits any more. */
+    /** Completes when no messages are waiting. */
     private CompletableFuture<@Nullable Void> allLeft = CompletableFuture.completedFuture(null);
 
-    /** @param bytes the most of all messages that were not committed yet, or wait here */
+    /**
+     * Creates the publisher.
+     *
+     * @param bytes the maximum total size of the messages that are uncommitted or waiting here
+     */
     CommittedMessages(CrossInstanceSynchronizer target, Refusals refusals, long bytes) {
         this.target = target;
         this.refusals = refusals;
@@ -49,7 +54,10 @@ class CommittedMessages {
         this.room = new Semaphore(this.bytes);
     }
 
-    /** To be followed by {@link #add}, {@link #ended} or {@link #free}. Handlers never wait, as others may wait for them. */
+    /**
+     * Reserves capacity for a message. The caller must then call {@link #add}, {@link #ended} or {@link #free}.
+     * Handlers never wait, because other instances may be waiting for them.
+     */
     final void reserve(PendingMessage message) {
         Duration wait =
                 HandlerCall.isHandling() ? Duration.ZERO : message.options().waitAtMost();
@@ -65,9 +73,7 @@ class CommittedMessages {
         throw refusals.of(
                 message.topic(),
                 Reason.NO_ROOM,
-                "Messages of open transactions, and those that wait for others after their commit, have " + bytes
-                        + " bytes. Publish less in one transaction, see /actuator/coordination for who is behind, or raise"
-                        + " coordination.messages.unhandled-bytes.",
+                "Messages of open transactions, and committed messages waiting for other instances," + " have reached the limit of " + bytes + " bytes. Publish less in one transaction, see /actuator/coordination for the instances" + " that are behind, or raise coordination.messages.unhandled-bytes.",
                 interrupt);
     }
 
@@ -79,7 +85,7 @@ class CommittedMessages {
         return Math.min(bytes, message.payload().length() + OVERHEAD);
     }
 
-    /** The transaction of the message has ended. */
+    /** Called when the message's transaction has ended. */
     final void ended(PendingMessage message, boolean isCommitted) {
         message.stage().transactionEnded();
         if (isCommitted) {
@@ -109,14 +115,14 @@ class CommittedMessages {
         }
     }
 
-    /** Waits until all messages have left, but no longer than this. */
+    /** Waits until all messages have been sent, or the timeout expires. */
     void settle(Duration atMost) {
         if (!awaitAllLeft(atMost)) {
-            log.warn("Committed messages still wait to leave as this instance shuts down.");
+            log.warn("Committed messages are still waiting to be sent while this instance shuts down.");
         }
     }
 
-    /** Returns false if messages still wait after this time. */
+    /** Returns false if messages are still waiting when the timeout expires. */
     final boolean awaitAllLeft(Duration atMost) {
         CompletableFuture<@Nullable Void> end;
         synchronized (waiting) {
@@ -137,15 +143,15 @@ class CommittedMessages {
         while (!batch.isEmpty()) {
             prepare(batch).forEach(this::publish);
             batch.forEach(this::free);
-            // Only now, so that messages that are published meanwhile wait behind them
+            // Remove the batch only now, so that messages published in the meantime queue behind it
             batch = next(batch.size());
         }
     }
 
-    /** Removes so many messages that have left, and returns the next ones. */
-    private List<PendingMessage> next(int left) {
+    /** Removes the given number of sent messages, and returns the next batch. */
+    private List<PendingMessage> next(int sentCount) {
         synchronized (waiting) {
-            waiting.subList(0, left).clear();
+            waiting.subList(0, sentCount).clear();
             if (waiting.isEmpty()) {
                 allLeft.complete(null);
             }
@@ -153,7 +159,7 @@ class CommittedMessages {
         }
     }
 
-    /** Returns the messages that are to be published, in their order, and ends the stages of the others. */
+    /** Returns the messages to publish, in order, and completes the stages of the other messages. */
     List<PendingMessage> prepare(List<PendingMessage> committed) {
         return committed;
     }
@@ -169,7 +175,7 @@ class CommittedMessages {
                 if (!isForNow(failure)) {
                     log.atLevel(staysInOutbox(message, failure) ? Level.DEBUG : Level.WARN)
                             .log(
-                                    "A message to the topic \"{}\" was committed, and this instance does not publish it: {}",
+                                    "A message to the topic \"{}\" was committed, but this instance" + " cannot publish it: {}",
                                     message.topic(),
                                     failure.getMessage());
                     end(message, null, message.notPublished(failure));
@@ -179,7 +185,7 @@ class CommittedMessages {
         }
     }
 
-    /** A shutdown loses no durable message. */
+    /** A durable message stays in the outbox, so it is not lost at shutdown. */
     private static boolean staysInOutbox(PendingMessage message, Throwable failure) {
         return message.row() != null
                 && failure instanceof MessageRefusedException refused
@@ -201,10 +207,10 @@ class CommittedMessages {
         }
     }
 
-    /** The message was published under this id. On any thread. */
+    /** Called on any thread when the message has been published under the given id. */
     void left(PendingMessage message, MessageId id) {}
 
-    /** Completes the stage of a message: on another thread if there is code of users that depends on it. */
+    /** Completes the stage of a message, on another thread if user code depends on it. */
     private void end(PendingMessage message, @Nullable MessageId id, @Nullable Throwable failure) {
         CommitStage<MessageId> stage = message.stage();
         Runnable completion = failure == null ? () -> stage.complete(id) : () -> stage.completeExceptionally(failure);
@@ -219,7 +225,7 @@ class CommittedMessages {
         try {
             workers.execute(task);
         } catch (RuntimeException | Error refused) {
-            // There is no thread for it. Others would wait for ever, so the caller does it
+            // No thread is available. Run the task on the calling thread, or dependents would wait forever
             task.run();
         }
     }

@@ -6,31 +6,36 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes messages to all instances, and gives those of all instances to subscribers, in causal order: a subscriber is
- * given a message after all messages that its publisher knew of.
+ * Publishes messages to all instances, and delivers the messages of all instances to subscribers in causal order: a
+ * subscriber receives a message only after all messages that its publisher knew of.
  *
- * <p>Threads: any.
+ * <p>Thread-safe.
  */
 public interface CrossInstanceSynchronizer extends AutoCloseable {
 
-    /** {@return completes when the message is accepted} Publishes with {@link PublishOptions#defaults()}. */
+    /**
+     * {@return a stage that completes when the message is accepted} Publishes with {@link PublishOptions#defaults()}.
+     */
     default CompletionStage<MessageId> publish(String topic, Object payload) {
         return publish(topic, payload, PublishOptions.defaults());
     }
 
     /**
-     * Publishes to the subscribers of a topic in every instance, this one included. Blocks for at most
-     * {@link PublishOptions#waitAtMost()}, and only if others are behind; never in a handler. A message that is published before this
-     * process takes part is sent when it does.
+     * Publishes a message to the subscribers of a topic on every instance, including this one. Blocks for at most
+     * {@link PublishOptions#waitAtMost()}, and only if other instances are behind; never blocks in a handler. A message
+     * that is published before this process has joined is sent once it joins.
      *
-     * @param payload what the {@link PayloadCodec} can write
-     * @return completes when the {@link PublishOptions#guarantee()} is true, and fails with {@link NotConfirmedException} if that
-     *     takes too long
+     * @param payload a value that the {@link PayloadCodec} can serialize
+     * @return a stage that completes when the {@link PublishOptions#guarantee()} is met, and fails with
+     *     {@link NotConfirmedException} if that takes too long
      * @throws MessageRefusedException if the message is not published
      */
     CompletionStage<MessageId> publish(String topic, Object payload, PublishOptions options);
 
-    /** {@return whether the message was published} Publishes only if that is possible at once, and never waits or throws. */
+    /**
+     * {@return whether the message was published} Publishes only if that is possible immediately, and never waits or
+     * throws.
+     */
     default boolean tryPublish(String topic, Object payload) {
         try {
             CompletionStage<MessageId> unused =
@@ -42,35 +47,35 @@ public interface CrossInstanceSynchronizer extends AutoCloseable {
     }
 
     /**
-     * Gives the messages of a topic to a subscriber from now on, until the subscription is closed.
+     * Delivers the messages of a topic to a subscriber from now on, until the subscription is closed.
      *
-     * @throws IllegalArgumentException if there is a subscriber of this name, or this one has a {@link StateTransfer} and comes after
-     *     the {@link #start}
+     * @throws IllegalArgumentException if a subscriber with this name already exists, or if the subscriber has a
+     *     {@link StateTransfer} and is added after {@link #start}
      */
     Subscription subscribe(Subscriber<?> subscriber);
 
-    /** Begins to take part. Idempotent. */
+    /** Starts joining the other instances. Idempotent. */
     void start();
 
-    /** {@return how far this process and others are} */
+    /** {@return the progress of this process and the other processes} */
     MessagesStatus status();
 
     /**
-     * {@return completes when the running handlers have ended} Subscribers are given no more messages: these stay unhandled. Publishing
-     * is possible until {@link #close}.
+     * {@return a stage that completes when the running handlers have ended} No more messages are delivered to
+     * subscribers; such messages stay unhandled. Publishing remains possible until {@link #close}.
      */
     default CompletionStage<@Nullable Void> finish() {
         return CompletableFuture.completedFuture(null);
     }
 
     /**
-     * Waits a moment until others have all messages of this process, tells them that it goes, and interrupts running handlers.
-     * Messages that are not confirmed by then fail. Idempotent.
+     * Waits briefly until the other processes have received all messages of this process, notifies them that it is
+     * leaving, and interrupts running handlers. Messages that are not confirmed by then fail. Idempotent.
      */
     @Override
     void close();
 
-    /** Running handlers go on when it is closed. */
+    /** A subscription to a topic. Closing it does not stop running handlers. */
     @FunctionalInterface
     interface Subscription extends AutoCloseable {
 

@@ -4,13 +4,13 @@ import io.coordination.ProcessId;
 import java.util.Map;
 
 /**
- * A consistent cut, at which a process can begin: {@code begin} and {@code delivered} contain, with each message, all that happened
- * before it, except messages of processes that are over.
+ * A consistent cut from which a process can start. If {@code begin} or {@code delivered} contains a message, it also
+ * contains all messages that happened before it, except those of terminated processes.
  *
- * @param begin the last message of each process that is not delivered any more, as everybody has handled it
- * @param over the last message of each process that has left for good; everybody has handled it
- * @param delivered the last message of each process that the snapshots contain
- * @param snapshots the state of subscribers, by name
+ * @param begin for each process, the last message that is no longer delivered because all processes have handled it
+ * @param over for each process that has left permanently, its last message, which all processes have handled
+ * @param delivered for each process, the last message that the snapshots contain
+ * @param snapshots the state of the subscribers, by name
  */
 record Cut(
         Map<ProcessId, Long> begin,

@@ -11,16 +11,22 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Gives other processes a {@link Cut} at which they can begin. Messages after it are kept until they do. */
+/**
+ * Provides other processes with a {@link Cut} from which they can start. Messages after the cut are retained until they
+ * have joined.
+ */
 final class CutRequests {
 
     private static final int MOST_AT_A_TIME = 8;
     private static final long LOOKS_AGAIN = 50_000_000;
 
-    /** Two processes that were cut off from each other never have all messages of the other one. */
+    /**
+     * Limits the wait, because two processes that were partitioned from each other never have all of each other's
+     * messages.
+     */
     private static final long LONGEST_WAIT = 2_000_000_000;
 
-    /** A process that does not ask for the next part has found another donor. */
+    /** A process that does not request the next part within this time is assumed to have found another donor. */
     private static final long KEPT = 10_000_000_000L;
 
     private final KnownProcesses processes;
@@ -32,18 +38,18 @@ final class CutRequests {
         this.outlet = outlet;
     }
 
-    void wanted(ProcessId asker, CutWanted wanted, Phase phase, long now) {
+    void wanted(ProcessId asker, CutWanted cutRequest, Phase phase, long now) {
         Request request = requests.get(asker);
-        if (request == null || request.first.attempt() != wanted.attempt()) {
+        if (request == null || request.first.attempt() != cutRequest.attempt()) {
             if (request == null && requests.size() >= MOST_AT_A_TIME) {
                 return;
             }
-            request = new Request(wanted, now);
+            request = new Request(cutRequest, now);
             requests.put(asker, request);
         }
         request.askedAt = now;
         if (request.cut != null) {
-            send(asker, wanted.attempt(), wanted.part(), request.cut);
+            send(asker, cutRequest.attempt(), cutRequest.part(), request.cut);
         } else {
             proceed(asker, request, phase, now);
         }
@@ -54,7 +60,7 @@ final class CutRequests {
         requests.forEach((asker, request) -> proceed(asker, request, phase, now));
     }
 
-    /** The cut contains the state of subscribers now. */
+    /** Called when the state of the subscribers has been added to the cut. */
     void taken(ProcessId asker, long attempt, byte[] cut) {
         Request request = requests.get(asker);
         if (request != null && request.first.attempt() == attempt) {
@@ -67,7 +73,7 @@ final class CutRequests {
         requests.remove(asker);
     }
 
-    /** Takes the cut as soon as this process has all messages that the asker has. */
+    /** Takes the cut as soon as this process has all messages that the requester has. */
     private void proceed(ProcessId asker, Request request, Phase phase, long now) {
         RemoteProcess remote = processes.remotes.get(asker);
         if (request.isTaken || remote == null || phase == Phase.JOINING) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Delivers messages to the subscribers of this process in causal order, and notes which ones they have handled. */
+/** Delivers messages to this process's subscribers in causal order, and tracks which messages they have handled. */
 final class Deliveries implements CausalOrder.Senders<ProcessId> {
 
     private final KnownProcesses processes;
@@ -20,10 +20,10 @@ final class Deliveries implements CausalOrder.Senders<ProcessId> {
     private final Stability stability;
     private final CausalOrder<ProcessId> order = new CausalOrder<>();
 
-    /** In the order in which they were delivered. */
+    /** The unhandled messages, in delivery order. */
     private final Deque<UnhandledMessage> unhandled = new ArrayDeque<>();
 
-    /** The senders of messages that were delivered since this process published last. */
+    /** The senders of the messages delivered since this process last published. */
     private final Set<ProcessId> news = new LinkedHashSet<>();
 
     private @Nullable SenderLog lastNews;
@@ -37,14 +37,14 @@ final class Deliveries implements CausalOrder.Senders<ProcessId> {
         this.stability = stability;
     }
 
-    /** The messages before the next own one, without those before the last own one. */
+    /** Returns the dependencies of this process's next message, omitting those of its previous message. */
     List<MessageId> dependencies() {
         if (news.isEmpty()) {
             return List.of();
         }
         List<MessageId> dependencies = new ArrayList<>();
         for (ProcessId sender : news) {
-            // Also of senders that are over: processes that were cut off may not know of their messages
+            // Include terminated senders, because partitioned processes may not know of their messages
             long last = processes.delivered(sender);
             if (last > 0) {
                 dependencies.add(new MessageId(sender, last));
@@ -55,13 +55,13 @@ final class Deliveries implements CausalOrder.Senders<ProcessId> {
         return dependencies;
     }
 
-    /** Subscribers took over state that contains messages of these senders. */
+    /** Called when subscribers have taken over state that contains messages from these senders. */
     void know(Set<ProcessId> senders) {
         news.addAll(senders);
         news.remove(processes.self);
     }
 
-    /** Delivers all messages that can be, now that a sender has a new one. */
+    /** Delivers all messages that have become deliverable now that a sender has a new message. */
     void advance(ProcessId sender, long at) {
         now = at;
         order.advance(sender, this);
@@ -71,7 +71,10 @@ final class Deliveries implements CausalOrder.Senders<ProcessId> {
         List.copyOf(processes.logs.keySet()).forEach(sender -> advance(sender, at));
     }
 
-    /** The message that has to come before the next one of this sender can be delivered; null if there is none. */
+    /**
+     * Returns the message that must arrive before this sender's next message can be delivered, or null if there is
+     * none.
+     */
     @Nullable
     MessageId missing(SenderLog log) {
         Published next = log.next();
@@ -99,7 +102,7 @@ final class Deliveries implements CausalOrder.Senders<ProcessId> {
         if (missing == null) {
             return null;
         }
-        // The digests of a linked sender say what it has sent
+        // A linked sender reports its messages in its own digests
         SenderLog before = processes.logOf(missing.sender());
         if (before != null && !processes.isLinked(missing.sender())) {
             before.learn(missing.number());
@@ -113,12 +116,12 @@ final class Deliveries implements CausalOrder.Senders<ProcessId> {
         SenderLog log = processes.log(sender);
         Published message = log == null ? null : log.next();
         if (log == null || message == null) {
-            throw new IllegalStateException("There is no next message of " + sender);
+            throw new IllegalStateException("There is no next message from " + sender);
         }
         VectorClock clock = clock(log, message);
         log.deliver(clock);
         if (log.next() == null) {
-            // The message of another sender may have freed this one. Its next gap must not wait for a digest
+            // Another sender's message may have unblocked this sender. Repair its next gap without waiting for a digest
             repair.look(log, true, now);
         }
         if (log.delivered() == 1) {
@@ -134,7 +137,7 @@ final class Deliveries implements CausalOrder.Senders<ProcessId> {
         if (message.guarantee() == Guarantee.DELIVERED) {
             digests.confirm(sender, now);
         }
-        // A sender that closes waits for this, and the handlers may be slow or stopped
+        // A closing sender waits for this digest, and the handlers may be slow or stopped
         digests.sendSoon(now);
         settle();
     }
@@ -150,7 +153,7 @@ final class Deliveries implements CausalOrder.Senders<ProcessId> {
         return clock;
     }
 
-    /** A subscriber has handled these messages. */
+    /** Called when a subscriber has handled these messages. */
     void handled(List<SubscriberQueue.Delivery> done, long at) {
         now = at;
         for (SubscriberQueue.Delivery delivery : done) {
@@ -159,11 +162,14 @@ final class Deliveries implements CausalOrder.Senders<ProcessId> {
         settle();
     }
 
-    /** A message counts as handled together with all that were delivered before it: so it includes all that happened before. */
+    /**
+     * Marks messages as handled in delivery order, so that a handled message implies that all messages that happened
+     * before it are handled too.
+     */
     private void settle() {
         for (UnhandledMessage next = unhandled.peek(); next != null && next.subscribers == 0; next = unhandled.peek()) {
             unhandled.remove();
-            // Another log than before if the sender was over, and had more messages after all
+            // This is a different log if the sender was considered terminated but turned out to have more messages
             SenderLog log = processes.log(next.log.sender);
             if (log != null) {
 

@@ -10,8 +10,8 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Tells others how far this process is: at once if a sender waits for it, soon after a change, and otherwise with growing pauses, in
- * case a digest was lost.
+ * Reports this process's progress to the other processes: immediately if a sender is waiting for it, soon after a
+ * change, and otherwise at increasing intervals in case a digest was lost.
  */
 final class Digests {
 
@@ -22,7 +22,10 @@ final class Digests {
     private final KnownProcesses processes;
     private final Outlet outlet;
 
-    /** After so many handled messages of one sender a digest is sent at once: the sender may wait for room. */
+    /**
+     * The number of handled messages from one sender that triggers an immediate digest, because the sender may be
+     * waiting for capacity.
+     */
     private final int mostUntold;
 
     private long number;
@@ -40,7 +43,10 @@ final class Digests {
         }
     }
 
-    /** Longer among many processes: each one sends a digest to all, and each digest names all. */
+    /**
+     * The delay grows with the number of processes, because each process sends a digest to all others and each digest
+     * lists them all.
+     */
     private long soon() {
         return Math.max(SOON, Math.min(RemoteProcess.SILENCE / 2, processes.remotes.size() * SOON / 10));
     }
@@ -63,7 +69,9 @@ final class Digests {
         }
     }
 
-    /** A sender waits for a confirmation. If it is not linked, the linked processes pass it on. */
+    /**
+     * Sends a confirmation that a sender is waiting for. If the sender is not linked, the linked processes forward it.
+     */
     void confirm(ProcessId sender, long now) {
         RemoteProcess remote = processes.remotes.get(sender);
         if (remote != null && remote.linked) {
@@ -73,7 +81,7 @@ final class Digests {
         }
     }
 
-    /** Tells senders that are linked to this process, and not to {@code from}, how far that one is. */
+    /** Forwards the progress of {@code from} to the senders that are linked to this process but not to {@code from}. */
     void passOn(RemoteProcess from, List<Progress> further, long now) {
         for (Progress progress : further) {
             if (progress.isLinked()) {

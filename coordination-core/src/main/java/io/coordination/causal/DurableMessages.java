@@ -21,19 +21,19 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 
 /**
- * Numbers the messages of the outbox before they leave, and removes those that every subscriber has handled.
+ * Numbers the messages of the outbox before they are sent, and removes them once every subscriber has handled them.
  *
- * <p>An {@link Inbox} keeps only the highest number of each sender, and transactions do not commit in the order in which they write.
- * So a message gets its id after the commit. It keeps this id when it is sent again.
+ * <p>An {@link Inbox} stores only the highest number of each sender, and transactions do not commit in the order in
+ * which they write. A message therefore gets its id after the commit, and keeps that id when it is resent.
  */
 final class DurableMessages extends CommittedMessages {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.causal");
 
-    /** Between two looks at what was handled, and before the database is tried again. */
+    /** The interval between checks for handled messages, and the delay before a database call is retried. */
     private static final long PAUSE = Duration.ofMillis(100).toNanos();
 
-    /** A stop waits for durable messages for this fraction of the farewell. */
+    /** At shutdown, the wait for durable messages is limited to the shutdown timeout divided by this number. */
     private static final int FAREWELL_DIVISOR = 5;
 
     final ProcessId self;
@@ -45,10 +45,13 @@ final class DurableMessages extends CommittedMessages {
     /** Whether each running instance has handled all messages of this process. */
     private final BooleanSupplier isHandledByRunning;
 
-    /** The keys of published messages that are still in the outbox, by the numbers that this process gave them as publisher. */
+    /**
+     * The keys of the published messages that are still in the outbox, by the number under which this process published
+     * them.
+     */
     private final ConcurrentSkipListMap<Long, String> published = new ConcurrentSkipListMap<>();
 
-    /** How many messages have an id from this process, and are still in the outbox. */
+    /** The number of messages that this process has assigned an id and that are still in the outbox. */
     private final AtomicInteger open = new AtomicInteger();
 
     private final AtomicBoolean isRemoving = new AtomicBoolean();
@@ -56,7 +59,7 @@ final class DurableMessages extends CommittedMessages {
     private volatile boolean hasBacklog;
     private volatile boolean isClosed;
 
-    /** Only on the thread that publishes. */
+    /** Accessed only by the publishing thread. */
     private long lastNumber;
 
     DurableMessages(
@@ -76,7 +79,7 @@ final class DurableMessages extends CommittedMessages {
         this.scheduler = scheduler;
     }
 
-    /** Writes a message in the transaction of the caller. */
+    /** Writes a message in the caller's transaction. */
     PendingMessage write(PendingMessage message) {
         reserve(message);
         try {
@@ -103,7 +106,7 @@ final class DurableMessages extends CommittedMessages {
             if (claimed.contains(rows.get(i).key())) {
                 ready.add(message);
             } else {
-                // Another instance took this one for dead, or this one closes
+                // Another instance considered this instance dead, or this instance is closing
                 workers.execute(() -> message.stage()
                         .completeExceptionally(message.notPublished(new IllegalStateException("not claimed"))));
             }
@@ -112,13 +115,13 @@ final class DurableMessages extends CommittedMessages {
         return ready;
     }
 
-    /** Tries until the database answers, or this process closes. */
+    /** Retries until the database responds or this process closes. */
     private Set<String> claim(List<Row> rows, List<MessageId> ids) {
         while (!isClosed) {
             try {
                 return outbox.claim(rows, self, ids);
             } catch (RuntimeException failure) {
-                log.warn("Durable messages wait for the database: {}", failure.toString());
+                log.warn("Durable messages are waiting for the database: {}", failure.toString());
                 pause();
             }
         }
@@ -134,7 +137,7 @@ final class DurableMessages extends CommittedMessages {
     private void removeSoon() {
         if (isRemoving.compareAndSet(false, true)) {
             runAfter(PAUSE, () -> {
-                // After the close, the application closes its database
+                // The application closes its database after this object is closed
                 if (!isClosed) {
                     removeHandled();
                 }
@@ -156,7 +159,7 @@ final class DurableMessages extends CommittedMessages {
                 done.forEach((number, key) -> open.addAndGet(published.remove(number, key) ? -1 : 0));
             }
         } catch (RuntimeException failure) {
-            log.warn("Durable messages that were handled are still in the outbox: {}", failure.toString());
+            log.warn("Handled durable messages could not be removed from the outbox: {}", failure.toString());
         }
         isRemoving.set(false);
         if (!published.isEmpty() && !isClosed) {
@@ -171,8 +174,8 @@ final class DurableMessages extends CommittedMessages {
     }
 
     /**
-     * Waits briefly until the messages have left, and once until the running instances have handled them. Another instance sends
-     * the rest from the outbox, so this wait only avoids repeated messages.
+     * Waits briefly until the messages have been sent and, on the first call, until the running instances have handled
+     * them. Another instance sends any remaining messages from the outbox, so this wait only avoids duplicates.
      */
     @Override
     void settle(Duration farewell) {
@@ -183,7 +186,7 @@ final class DurableMessages extends CommittedMessages {
         long until = time.nanos() + atMost.toNanos();
         hasBacklog = !awaitAllLeft(atMost);
         while (open.get() > 0 && !isSettled && time.nanos() < until) {
-            // Rows that are kept for a stopped instance stay. The others are removed during the pause
+            // Rows retained for a stopped instance remain. The other rows are removed during the pause
             isSettled = isHandledByRunning.getAsBoolean();
             pause();
         }

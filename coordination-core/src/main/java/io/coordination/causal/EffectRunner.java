@@ -15,7 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out the effects of a {@link Broadcast}, after the step and in their order. */
+/** Executes the effects of a {@link Broadcast} in order, after the step that produced them. */
 final class EffectRunner implements Outlet {
 
     final Broadcast broadcast;
@@ -84,7 +84,7 @@ final class EffectRunner implements Outlet {
         });
     }
 
-    /** Sends own messages until there is none, or no room. */
+    /** Sends this process's messages until none are left or the link has no capacity. */
     @Override
     public void push(ProcessId to) {
         stepper.afterwards(() -> {
@@ -152,7 +152,7 @@ final class EffectRunner implements Outlet {
         stepper.afterwards(() -> observers.tell(news));
     }
 
-    /** Not in a step. Code of users that depends on the publication runs on another thread. */
+    /** Must be called outside a step. User code that depends on the publication runs on another thread. */
     void complete(Publication publication) {
         if (publication.confirmed.getNumberOfDependents() == 0) {
             publication.confirmed.complete(publication.id());
@@ -169,7 +169,7 @@ final class EffectRunner implements Outlet {
         try {
             workers.execute(task);
         } catch (RuntimeException | Error refused) {
-            // There is no thread for it. Callers would wait for ever, so this thread does it
+            // No thread is available. Run the task on this thread, or callers would wait forever
             task.run();
         }
     }

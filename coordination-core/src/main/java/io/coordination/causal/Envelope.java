@@ -10,38 +10,44 @@ import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A payload with data for the receivers. Most messages have no envelope on the wire. A subscriber of this type passes messages
- * on: it gets each one unread, and observers do not hear that it has handled it.
+ * A payload with metadata for the receivers. Most messages have no envelope on the wire. A subscriber that declares
+ * this type forwards messages: it receives each message undecoded, and observers are not notified that it has handled
+ * the message.
  *
- * @param id of a durable message, which stays the same when another process sends it; otherwise that of the message
- * @param request of a process that wants to be given a dead letter again; null if the message is for everybody
+ * @param id the id of a durable message, which stays the same when another process sends it; otherwise the id of the
+ *     enclosing message
+ * @param request identifies the request of a process for the redelivery of a dead letter; {@code null} if the message
+ *     is for all processes
  */
 public record Envelope(MessageId id, Body payload, @Nullable String request) {
 
-    /** Leaves room for the envelope. */
+    /** The maximum payload size, which leaves space for the envelope. */
     static final int LARGEST_PAYLOAD = MessageSettings.LARGEST_PAYLOAD - 512;
 
-    /** A zero byte, which no text begins with, and "message". */
+    /** A zero byte, with which no text begins, followed by "message". */
     private static final long MARK = 0x006d657373616765L;
 
     private static final int DURABLE = 1;
     private static final int AGAIN = 2;
     private static final int LONGEST_REQUEST = 192;
 
-    /** The incarnations of processes are times, and never have this bit. */
+    /** Process incarnations are timestamps, and never have this bit set. */
     private static final long OUTBOX = 1L << 62;
 
-    /** The sender in the ids of durable messages of a process. They are numbered apart from its other messages. */
+    /**
+     * Returns the sender used in the ids of a process's durable messages, which are numbered separately from its other
+     * messages.
+     */
     static ProcessId sender(ProcessId process) {
         return new ProcessId(process.nodeId(), process.incarnation() | OUTBOX);
     }
 
-    /** {@return whether an outbox has given this id} */
+    /** {@return whether this id was assigned by an outbox} */
     public static boolean isDurable(MessageId id) {
         return (id.sender().incarnation() & OUTBOX) != 0;
     }
 
-    /** {@return the process behind the sender in the id of a message} */
+    /** {@return the process that corresponds to the sender in a message id} */
     public static ProcessId process(ProcessId sender) {
         return new ProcessId(sender.nodeId(), sender.incarnation() & ~OUTBOX);
     }
@@ -69,7 +75,10 @@ public record Envelope(MessageId id, Body payload, @Nullable String request) {
         return to;
     }
 
-    /** Opens the envelope for a subscriber of this type. Messages of this library, which have the type {@link Body}, have none. */
+    /**
+     * Opens the envelope for a subscriber of the given type. The library's own messages, which have the type
+     * {@link Body}, have no envelope.
+     */
     static Envelope open(Published message, Type type) throws MalformedMessageException {
         Body body = message.payload();
         boolean isPlain = type == Body.class
@@ -95,7 +104,7 @@ public record Envelope(MessageId id, Body payload, @Nullable String request) {
             } else if (kind == AGAIN) {
                 request = text(LONGEST_REQUEST);
             } else {
-                throw malformed("an envelope of the kind " + kind + ", which only a later version knows");
+                throw malformed("an envelope of kind " + kind + ", which only a later version supports");
             }
             Envelope envelope = new Envelope(id, Body.of(bytes(MessageSettings.LARGEST_PAYLOAD)), request);
             end();

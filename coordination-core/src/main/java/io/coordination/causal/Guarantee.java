@@ -1,11 +1,14 @@
 package io.coordination.causal;
 
-/** The state that a message has reached when its publishing completes. */
+/** The state that a message has reached when its publication completes. */
 public enum Guarantee {
-    /** This process keeps the message until all processes that are present have handled it. */
+    /** This process retains the message until all present processes have handled it. */
     ACCEPTED,
-    /** Every process that is present has queued the message for its subscribers, after all that happened before it. */
+    /** Every present process has queued the message for its subscribers, after all messages that happened before it. */
     DELIVERED,
-    /** In every process that is present, every subscriber has handled this and all earlier messages, or given them up as dead letters. */
+    /**
+     * In every present process, every subscriber has handled this message and all earlier ones, or turned them into
+     * dead letters.
+     */
     HANDLED
 }

@@ -11,9 +11,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands one message to its handler, on the calling thread. An exception of the handler is reported to observers.
+ * Invokes the handler for one message on the calling thread. Exceptions from the handler are reported to the observers.
  *
- * @param kept keeps dead letters as well; null if they are not given again
+ * @param kept also retains dead letters for redelivery; null if they are not redelivered
  */
 record HandlerCall(
         Payloads payloads,
@@ -22,15 +22,15 @@ record HandlerCall(
         Observers<MessageObserver> observers,
         TimeSource time) {
 
-    /** Set on a thread while it is in a handler. */
+    /** Set while the current thread is running a handler. */
     private static final ThreadLocal<Boolean> HANDLING = new ThreadLocal<>();
 
-    /** Whether the calling thread is in a handler, of any synchronizer. */
+    /** Returns whether the calling thread is running a handler of any synchronizer. */
     static boolean isHandling() {
         return Boolean.TRUE.equals(HANDLING.get());
     }
 
-    /** Returns whether the message is handled or given up, and not to be handed over again. */
+    /** Returns true if the message was handled or became a dead letter, and so must not be retried. */
     <T> boolean call(
             Subscriber<T> subscriber,
             Predicate<Body> otherKinds,
@@ -48,7 +48,7 @@ record HandlerCall(
             if (isForAnother(subscriber, envelope.request()) || otherKinds.test(envelope.payload())) {
                 return true;
             }
-            @SuppressWarnings("unchecked") // The codec returns what the subscriber has declared
+            @SuppressWarnings("unchecked") // The codec returns the type that the subscriber has declared
             T read = (T) (isPassedOn ? envelope : payloads.read(envelope.payload(), subscriber.type()));
             payload = read;
         } catch (Throwable unreadable) {
@@ -74,12 +74,16 @@ record HandlerCall(
         return true;
     }
 
-    /** A dead letter is given again only in the process that has asked for it, and to the subscriber that has failed. */
+    /** A dead letter is redelivered only in the process that requested it, and only to the subscriber that failed. */
     private boolean isForAnother(Subscriber<?> subscriber, @Nullable String request) {
         return request != null && (kept == null || !kept.hasAsked(request, subscriber.name()));
     }
 
-    /** @param lasting the id that the message keeps when another process sends it */
+    /**
+     * Calls the handler, and returns its failure or null.
+     *
+     * @param lasting the id that the message keeps when another process sends it
+     */
     private <T> @Nullable Throwable handle(Subscriber<T> subscriber, ReceivedMessage<T> message, MessageId lasting) {
         Inbox inbox = subscriber.options().inbox();
         HANDLING.set(true);
@@ -108,7 +112,7 @@ record HandlerCall(
             int attempts,
             Throwable cause,
             Stopwatch watch) {
-        // A copy, as dead letters are kept for long
+        // Copy the payload, because dead letters are retained for a long time
         Body payload = Body.of(envelope.payload().bytes());
         DeadLetter dead = new DeadLetter(subscriber.name(), message.topic(), message.id(), payload, attempts, cause);
         observers.tell(observer -> observer.deadLetter(dead));
@@ -123,7 +127,7 @@ record HandlerCall(
         Duration unused = watch.lap();
     }
 
-    /** Times calls that follow each other, with one reading of the clock for each. */
+    /** Times consecutive calls, reading the clock only once per call. */
     static final class Stopwatch {
         private final TimeSource time;
         private final long start;
@@ -141,7 +145,7 @@ record HandlerCall(
             return Duration.ofNanos(last - before);
         }
 
-        /** From the start to the end of the last lap. */
+        /** Returns the time from the start to the end of the last lap. */
         long nanos() {
             return last - start;
         }

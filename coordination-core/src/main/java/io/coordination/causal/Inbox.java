@@ -4,26 +4,28 @@ import io.coordination.ProcessId;
 import java.util.Set;
 
 /**
- * Records which messages a subscriber has handled, together with their effects. So one node handles each message once, even if its process
- * is killed and started again. Other nodes handle the message too.
+ * Records which messages a subscriber has handled, atomically with their effects. An instance therefore handles each
+ * message once, even if its process is killed and restarted. Other instances handle the message too.
  *
- * <p>Threads: any, for different senders at once. Blocking: may. Failure: an exception leaves neither the record nor the effect.
- * Order: the messages of one sender come one after another, with rising numbers. Time: none is kept.
+ * <p>Methods may be called from any thread, concurrently for different senders, and may block. After an exception,
+ * neither the record nor the effects remain. The messages of one sender arrive sequentially, with increasing numbers.
+ * An inbox does not track time.
  */
 public interface Inbox {
 
     /**
-     * Handles a message and records it, in one transaction. Does nothing if this message or a later one of its sender is recorded.
+     * Handles a message and records it in one transaction. Does nothing if this message, or a later message from the
+     * same sender, is already recorded.
      *
-     * @return whether it was handled now
-     * @throws Exception if it was not handled
+     * @return whether the message was handled by this call
+     * @throws Exception if the message was not handled
      */
     boolean handleOnce(String subscriber, MessageId message, Handling handling) throws Exception;
 
-    /** Removes the record of a sender that has left for good. */
+    /** Removes the record of a sender that has left permanently. */
     void forget(ProcessId sender);
 
-    /** {@return the recorded senders} Among them are those of durable messages that may have left. */
+    /** {@return the recorded senders} These include senders of durable messages that may have left. */
     default Set<ProcessId> senders() {
         return Set.of();
     }

@@ -18,23 +18,27 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the point at which this process begins: a {@link Cut} of a process that takes part, or the first messages if there is none.
- * A process that lacks messages that others have forgotten begins anew in the same way.
+ * Finds the point from which this process starts: a {@link Cut} from a process that has joined, or the first messages
+ * if there is no such process. A process that lacks messages that the others have discarded resynchronizes in the same
+ * way.
  */
 final class Joining {
 
-    /** Others may be starting too, and links take a moment. */
+    /** Other processes may be starting too, and links take a moment to establish. */
     private static final long LOOKS_AROUND = 1_000_000_000;
 
-    /** Applies while links are missing: messages that are published before others are found do not reach them. */
+    /**
+     * Applies while links are missing, because messages published before the other processes are found do not reach
+     * them.
+     */
     private static final long LOOKS_FOR_LINKS = 5 * LOOKS_AROUND;
 
-    /** A linked process that sends no digest for so long takes no part. */
+    /** A linked process that sends no digest within this time is assumed not to take part. */
     private static final long LONGEST_LOOK = 3 * LOOKS_AROUND;
 
     private static final long ASKS_AGAIN = 200_000_000;
 
-    /** After so many questions without an answer the next process is asked, and twice as often. */
+    /** After this many unanswered requests, the next process is tried with twice the limit. */
     private static final int FIRST_QUESTIONS = 15;
 
     private static final int MOST_QUESTIONS = 20 * FIRST_QUESTIONS;
@@ -43,13 +47,13 @@ final class Joining {
     private final Outlet outlet;
     private final Deliveries deliveries;
     private Phase phase = Phase.JOINING;
-    /** The other nodes that were running at the start; null if that is not known. */
+    /** The other instances that were running at startup; null if that is unknown. */
     private @Nullable Set<String> running;
 
     private long startedAt = Alarm.NEVER;
     private long askAt = Alarm.NEVER;
 
-    /** The process that is asked for a cut. */
+    /** The process from which a cut is requested. */
     private @Nullable ProcessId donor;
 
     private long attempt;
@@ -63,7 +67,7 @@ final class Joining {
         this.processes = processes;
         this.outlet = outlet;
         this.deliveries = deliveries;
-        // Higher than the attempts of earlier processes of this node: answers to those are ignored
+        // Higher than the attempts of earlier processes with this node id, so that responses to those are ignored
         this.attempt = processes.self.incarnation() << 10;
     }
 
@@ -85,7 +89,7 @@ final class Joining {
         askAt(now);
     }
 
-    /** Others have forgotten messages that this process lacks. */
+    /** Called when other processes have discarded messages that this process lacks. */
     void resync(ProcessId from, long now) {
         if (phase == Phase.JOINED) {
             phase = Phase.RESYNCING;
@@ -105,7 +109,7 @@ final class Joining {
         parts = new ByteArrayOutputStream();
     }
 
-    /** Returns whether this process takes part from now on without a cut. */
+    /** Returns whether this process has just joined without a cut. */
     boolean tick(boolean isAlone, long now) {
         if (askAt > now) {
             outlet.wakeBy(askAt);
@@ -140,7 +144,7 @@ final class Joining {
         outlet.wakeBy(nanos);
     }
 
-    /** The next process that could answer, after one that did not. */
+    /** Returns the next process that could respond, after the given one that did not. */
     private @Nullable ProcessId next(@Nullable ProcessId before) {
         NavigableSet<ProcessId> able = processes.remotes.values().stream()
                 .filter(remote -> remote.linked && remote.phase != null && remote.phase != Phase.JOINING)
@@ -150,7 +154,7 @@ final class Joining {
         return next != null || able.isEmpty() ? next : able.first();
     }
 
-    /** Of the processes that begin at the same time, the first by name waits for no other. */
+    /** Among processes that start at the same time, the first by name does not wait for the others. */
     private boolean isFirst(boolean isAlone, long now) {
         if (now - startedAt < (isAlone || hasFoundOthers() ? LOOKS_AROUND : LOOKS_FOR_LINKS)) {
             return false;
@@ -162,7 +166,7 @@ final class Joining {
         });
     }
 
-    /** A running node that has sent no digest yet may take part already. */
+    /** A running instance that has not sent a digest yet may already have joined. */
     private boolean hasFoundOthers() {
         if (running == null) {
             return processes.remotes.values().stream().anyMatch(remote -> remote.linked);
@@ -174,7 +178,7 @@ final class Joining {
                 .containsAll(running);
     }
 
-    /** Takes a part of the cut. Returns whether it was the last one, and this process takes part from now on. */
+    /** Accepts a part of the cut. Returns whether it was the last part, in which case this process has now joined. */
     boolean take(ProcessId from, CutPart part, long now) {
         if (phase != Phase.JOINING && phase != Phase.RESYNCING
                 || !from.equals(donor)
@@ -207,8 +211,8 @@ final class Joining {
             boolean isOver = !cut.begin().containsKey(sender) && processes.isOver(sender, last);
             SenderLog log = isOver ? null : processes.logOf(sender);
             if (log != null) {
-                // Also if more was delivered here: later processes begin where this one has forgotten messages, and
-                // need a consistent cut
+                // Do this even if more was delivered here: later processes start after the messages that this process
+                // has discarded, and need a consistent cut
                 log.beginAfter(last);
             }
             long skipped = processes.delivered(sender);

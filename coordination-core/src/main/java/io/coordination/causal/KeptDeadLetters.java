@@ -13,11 +13,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the latest dead letters of this process in memory, and gives them to their subscribers again. Those of durable topics are
- * stored, and it gives access to them too.
+ * Retains the most recent dead letters of this process in memory, and redelivers them to their subscribers. It also
+ * provides access to the dead letters of durable topics, which are stored in the database.
  *
- * <p>Threads: any. Blocking: {@link #giveAgain} as {@link CrossInstanceSynchronizer#publish}. With durable topics, it and
- * {@link #letters} ask the database.
+ * <p>Thread-safe. {@link #giveAgain} blocks like {@link CrossInstanceSynchronizer#publish}. With durable topics, that
+ * method and {@link #letters} query the database.
  */
 public final class KeptDeadLetters {
 
@@ -26,38 +26,40 @@ public final class KeptDeadLetters {
     private final int most;
     private final Deque<DeadLetter> letters = new ArrayDeque<>();
 
-    /** The subscribers that are given a letter again, by the request in the {@link Envelope}. */
+    /** The subscribers to which a letter is being redelivered, by the request id in the {@link Envelope}. */
     private final Map<String, String> requests = new ConcurrentHashMap<>();
 
     private final AtomicLong lastRequest = new AtomicLong();
     private volatile @Nullable CrossInstanceSynchronizer messages;
     private volatile @Nullable Stored stored;
 
-    /** The dead letters in a database. */
+    /** The dead letters stored in a database. */
     public interface Stored {
 
         /** {@return the oldest letters of all instances} */
         List<DeadLetter> letters();
 
-        /** {@return as {@link KeptDeadLetters#giveAgain}; null if the letter belongs elsewhere} */
+        /**
+         * {@return the same as {@link KeptDeadLetters#giveAgain}, or {@code null} if the letter is not from this store}
+         */
         @Nullable
         CompletionStage<MessageId> giveAgain(DeadLetter letter);
     }
 
-    /** Keeps so many letters at most. To be given to a {@link SynchronizerBuilder}. */
+    /** Creates a buffer that retains at most the given number of letters. Pass it to a {@link SynchronizerBuilder}. */
     public KeptDeadLetters(int most) {
         if (most < 1) {
-            throw new IllegalArgumentException("At least 1 dead letter is kept, but it was " + most + ".");
+            throw new IllegalArgumentException("The number of dead letters to keep must be at least 1, but was " + most + ".");
         }
         this.most = most;
     }
 
-    /** Lists these letters too, and lets them be given again. */
+    /** Includes the given stored letters in the list, and makes them available for redelivery. */
     public void include(Stored value) {
         stored = value;
     }
 
-    /** {@return the stored letters, then those in memory; of each the oldest first} */
+    /** {@return the stored letters followed by the letters in memory, each group oldest first} */
     public List<DeadLetter> letters() {
         Stored source = stored;
         return source == null
@@ -65,7 +67,7 @@ public final class KeptDeadLetters {
                 : Stream.concat(source.letters().stream(), inMemory().stream()).toList();
     }
 
-    /** {@return the letters in memory, the oldest first} */
+    /** {@return the letters in memory, oldest first} */
     public List<DeadLetter> inMemory() {
         synchronized (letters) {
             return List.copyOf(letters);
@@ -73,10 +75,11 @@ public final class KeptDeadLetters {
     }
 
     /**
-     * Gives a letter to its subscriber in this process once more, with as many attempts as any message. It may have been kept elsewhere.
+     * Redelivers a letter to its subscriber in this process, with the same number of attempts as any other message. The
+     * letter need not have been retained by this object.
      *
-     * @return completes when it is handled, or a dead letter again
-     * @throws MessageRefusedException if there is no room for it now
+     * @return a stage that completes when the message has been handled or has become a dead letter again
+     * @throws MessageRefusedException if there is currently no capacity for the message
      * @throws IllegalStateException if this process does not have the subscriber
      */
     public CompletionStage<MessageId> giveAgain(DeadLetter letter) {
@@ -92,8 +95,7 @@ public final class KeptDeadLetters {
                 || target.status().subscribers().stream()
                         .noneMatch(each -> each.name().equals(letter.subscriber())
                                 && each.topic().equals(letter.topic()))) {
-            throw new IllegalStateException("This instance has no subscriber \"" + letter.subscriber()
-                    + "\" of the topic \"" + letter.topic() + "\" that could be given the dead letter.");
+            throw new IllegalStateException("This instance has no subscriber \"" + letter.subscriber() + "\" of the topic \"" + letter.topic() + "\" to which the dead letter could be redelivered.");
         }
         ProcessId self = target.status().process();
         String request = self + "#" + lastRequest.incrementAndGet();
