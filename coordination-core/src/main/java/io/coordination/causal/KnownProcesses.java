@@ -13,13 +13,13 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The processes that this one knows of: their messages, how far each one is, and which have left for good. */
+/** The processes known to this process: their messages, their progress, and which of them have left permanently. */
 final class KnownProcesses {
 
-    /** So many that have left are remembered, to recognize their late messages. */
+    /** The number of departed processes that are remembered in order to recognize their late messages. */
     private static final int MOST_OVER = 4_096;
 
-    /** Bytes of all names: a digest with all of them fits into one message. */
+    /** The maximum total size of all names in bytes, so that a digest with all of them fits into one message. */
     private static final int LONGEST_NAMES = 24 << 10;
 
     final ProcessId self;
@@ -27,10 +27,10 @@ final class KnownProcesses {
     final SortedMap<ProcessId, SenderLog> logs = new TreeMap<>();
     final SortedMap<ProcessId, RemoteProcess> remotes = new TreeMap<>();
 
-    /** The same as {@link #logs}, for the look-ups of each message. */
+    /** The same entries as {@link #logs}, for fast per-message lookups. */
     private final Map<ProcessId, SenderLog> logsByHash = new HashMap<>();
 
-    /** The last message of each process that has left for good; everybody has handled it. */
+    /** The number of the last message of each departed process. All processes have handled it. */
     private final Map<ProcessId, Long> over = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1;
 
@@ -44,7 +44,7 @@ final class KnownProcesses {
     private final Map<ProcessId, Long> beforeSkipped = new TreeMap<>();
     private int nameBytes;
 
-    // One message has its sender looked up many times
+    // Cached, because the sender of a message is looked up many times
     private @Nullable ProcessId lastSender;
     private @Nullable SenderLog lastLog;
 
@@ -63,8 +63,8 @@ final class KnownProcesses {
         lastSender = null;
     }
 
-    /** Null if the sender is unknown. */
-    @SuppressWarnings("ReferenceEquality") // An equal id is only looked up again
+    /** Returns null if the sender is unknown. */
+    @SuppressWarnings("ReferenceEquality") // An equal but distinct id only causes another lookup
     @Nullable
     SenderLog log(ProcessId sender) {
         if (sender != lastSender) {
@@ -74,7 +74,10 @@ final class KnownProcesses {
         return lastLog;
     }
 
-    /** Adds an unknown sender. Null if there are too many. A sender that was over goes on after its last message. */
+    /**
+     * Returns the sender's log, adding it if the sender is unknown. Returns null if there are too many senders. A
+     * departed sender resumes after its last message.
+     */
     @Nullable
     SenderLog logOf(ProcessId sender) {
         SenderLog known = log(sender);
@@ -95,9 +98,11 @@ final class KnownProcesses {
         return log;
     }
 
-    // ---- processes that have left for good
+    // ---- departed processes
 
-    /** The last message of a process that has left for good; null if it is not known to have. */
+    /**
+     * Returns the number of a departed process's last message, or null if the process is not known to have departed.
+     */
     @Nullable
     Long lastOf(ProcessId sender) {
         return log(sender) != null ? null : over.get(sender);
@@ -107,16 +112,19 @@ final class KnownProcesses {
         return new TreeMap<>(over);
     }
 
-    /** Others say that a process is over. Returns false if this process still has messages of it to handle. */
+    /**
+     * Records a departure reported by other processes. Returns false if this process still has messages from that
+     * sender to handle.
+     */
     boolean isOver(ProcessId sender, long last) {
-        boolean isOver = !logs.containsKey(sender);
-        if (isOver) {
+        boolean isDeparted = !logs.containsKey(sender);
+        if (isDeparted) {
             over.merge(sender, last, Math::max);
         }
-        return isOver;
+        return isDeparted;
     }
 
-    /** The sender has left, and everybody has handled all its messages. */
+    /** Removes a sender that has left and whose messages all processes have handled. */
     void end(SenderLog log) {
         logs.remove(log.sender);
         logsByHash.remove(log.sender);
@@ -130,15 +138,18 @@ final class KnownProcesses {
         });
     }
 
-    // ---- how far this process is
+    // ---- progress of this process
 
-    /** All messages of this sender up to this one were delivered here. */
+    /** Returns the number up to which all of the sender's messages were delivered locally. */
     long delivered(ProcessId sender) {
         SenderLog log = log(sender);
         return log != null ? log.delivered() : over.getOrDefault(sender, 0L);
     }
 
-    /** The last message of a sender that exists. The digests of a linked sender say what it has sent here. */
+    /**
+     * Returns the number of the sender's last known message. For a linked sender, its own digests report what it has
+     * sent to this process.
+     */
     long known(SenderLog log) {
         long known = log.known();
         if (log != own && !isLinked(log)) {
@@ -149,7 +160,7 @@ final class KnownProcesses {
         return known;
     }
 
-    /** As for the sender, mostly without a look-up. */
+    /** Same as {@link #isLinked(ProcessId)} for the log's sender, but usually without a lookup. */
     private boolean isLinked(SenderLog log) {
         RemoteProcess remote = log.remote;
         if (remote == null || !remote.linked || !remote.waitedFor) {
@@ -164,7 +175,7 @@ final class KnownProcesses {
         return remote != null && remote.linked;
     }
 
-    /** Bytes of the payloads of other processes that have come, and were not handled. */
+    /** Returns the payload bytes that were received from other processes and not yet handled. */
     long bufferedBytes() {
         long bytes = 0;
         for (SenderLog log : logs.values()) {
@@ -173,7 +184,10 @@ final class KnownProcesses {
         return bytes;
     }
 
-    /** The last messages that a process need not be given that begins now. Closed: all that happened before them is included. */
+    /**
+     * Returns, for each sender, the last message that a process joining now does not need. The result is causally
+     * closed: it includes every message that happened before those messages.
+     */
     Map<ProcessId, Long> beginning() {
         boolean isAllKept = logs.values().stream().allMatch(log -> log.gone() == log.forgotten());
         Map<ProcessId, Long> beginning = numbers(isAllKept ? SenderLog::forgotten : SenderLog::handled);
@@ -182,12 +196,18 @@ final class KnownProcesses {
         return beginning;
     }
 
-    /** This process has skipped messages. Processes that begin later are not given those that happened before them either. */
+    /**
+     * Records that this process has skipped messages. Processes that join later do not receive the messages that
+     * happened before them either.
+     */
     void hasSkipped() {
         beforeSkipped.putAll(numbers(SenderLog::delivered));
     }
 
-    /** Skipped messages of the sender may have depended on these. The clocks of its later messages count them. */
+    /**
+     * Records messages that the sender's skipped messages may have depended on, so that the clocks of its later
+     * messages include them.
+     */
     void mayKnow(ProcessId sender, Map<ProcessId, Long> messages) {
         SenderLog log = log(sender);
         if (log != null) {
@@ -195,7 +215,7 @@ final class KnownProcesses {
         }
     }
 
-    /** Subscribers have taken over state that contains these messages. */
+    /** Records that subscribers have restored state that includes these messages. */
     void takeOver(Map<ProcessId, Long> reached) {
         reached.forEach((sender, last) -> {
             if (logOf(sender) != null) {
@@ -204,7 +224,7 @@ final class KnownProcesses {
         });
     }
 
-    /** The last messages that are part of the state of subscribers, and were not delivered yet. */
+    /** Returns the last messages that are included in subscriber state but have not been delivered yet. */
     Map<ProcessId, Long> ahead() {
         if (!ahead.isEmpty()) {
             ahead.entrySet().removeIf(each -> {
@@ -215,7 +235,7 @@ final class KnownProcesses {
         return ahead;
     }
 
-    /** The last messages that subscribers know of: delivered, or part of the state that they took over. */
+    /** Returns the last messages known to subscribers, either through delivery or through restored state. */
     Map<ProcessId, Long> reached() {
         Map<ProcessId, Long> reached = numbers(SenderLog::delivered);
         ahead().forEach((sender, last) -> reached.merge(sender, last, Math::max));
@@ -233,9 +253,9 @@ final class KnownProcesses {
         return numbers;
     }
 
-    // ---- how far all are
+    // ---- progress of all processes
 
-    /** There is one more message for everybody to handle. */
+    /** Records that there is a new message for all processes to handle. */
     void hasNewMessage(long now) {
         if (!areAllBehind) {
             areAllBehind = true;
@@ -243,17 +263,19 @@ final class KnownProcesses {
         }
     }
 
-    /** A process has linked, or sent a digest. */
+    /** Called when a process has linked or sent a digest. */
     void hasChanged() {
         areAllBehind = false;
     }
 
-    /** A process has linked or begun, or has lost a link to another one. */
+    /** Called when a process has linked or joined, or has lost its link to another process. */
     void mayLackLinks() {
         changes++;
     }
 
-    /** Whether each process that takes part has a link to this sender, so that its messages need no relay. */
+    /**
+     * Whether every participating process has a link to this sender, so that its messages do not need to be relayed.
+     */
     boolean reachesAll(SenderLog log) {
         if (log.reachedAllAt != changes) {
             for (RemoteProcess to : remotes.values()) {
@@ -267,8 +289,8 @@ final class KnownProcesses {
     }
 
     /**
-     * Whether the digest of each process that counts contains all senders. If one has not heard of a sender, its later messages
-     * would be forgotten before those of that sender which happened before.
+     * Whether the digest of every tracked process contains all senders. If a process does not know a sender, its later
+     * messages would be discarded before that sender's causally earlier messages.
      */
     boolean allSpeakOfAll() {
         for (RemoteProcess remote : remotes.values()) {
@@ -291,7 +313,7 @@ final class KnownProcesses {
         return true;
     }
 
-    /** Processes without a link to {@code other}: this process tells it how far they are. */
+    /** Returns the processes without a link to {@code other}. This process reports their progress to {@code other}. */
     List<RemoteProcess> unheardBy(RemoteProcess other) {
         List<RemoteProcess> unheard = new ArrayList<>();
         for (RemoteProcess remote : remotes.values()) {
@@ -302,7 +324,7 @@ final class KnownProcesses {
         return unheard;
     }
 
-    /** Whether messages are kept for a process that has stopped. */
+    /** Whether messages are retained for a process that has stopped. */
     boolean keepsForStopped() {
         for (RemoteProcess remote : remotes.values()) {
             if (remote.isStopped && remote.counts()) {
@@ -312,7 +334,7 @@ final class KnownProcesses {
         return false;
     }
 
-    /** The messages up to this one were delivered by each process that counts and has not stopped. */
+    /** Returns the number up to which messages were delivered by every tracked process that has not stopped. */
     long deliveredByAll(SenderLog log) {
         long least = log.delivered();
         for (RemoteProcess remote : remotes.values()) {
@@ -323,14 +345,14 @@ final class KnownProcesses {
         return least;
     }
 
-    /** The messages up to this one were handled by everybody who counts. */
+    /** Returns the number up to which messages were handled by every tracked process. */
     long handledByAll(SenderLog log) {
         RemoteProcess slowest = log.slowest;
         if (log != own
                 && slowest != null
                 && slowest.counts()
                 && slowest.progress(log.sender).handledAround() <= log.forgotten()) {
-            // Saves a look at every process for each message
+            // Avoids scanning all processes for each message
             return log.forgotten();
         }
         long least = log.handled();
@@ -344,7 +366,10 @@ final class KnownProcesses {
         return least;
     }
 
-    /** Own messages up to this one were handled by each process that counts and has not stopped. */
+    /**
+     * Returns the number up to which this process's messages were handled by every tracked process that has not
+     * stopped.
+     */
     long handledByRunning() {
         long least = own.handled();
         for (RemoteProcess remote : remotes.values()) {
@@ -355,7 +380,7 @@ final class KnownProcesses {
         return least;
     }
 
-    /** Own messages up to this one were handled here and by the processes that are awake. */
+    /** Returns the number up to which this process's messages were handled locally and by all responsive processes. */
     long handledByAwake(long now) {
         long least = own.handled();
         for (RemoteProcess remote : remotes.values()) {
@@ -366,7 +391,7 @@ final class KnownProcesses {
         return least;
     }
 
-    /** Whether the guarantee is true of own messages up to this one. */
+    /** Whether the guarantee is satisfied for this process's messages up to the given number. */
     boolean isTrue(Guarantee guarantee, long number) {
         return switch (guarantee) {
             case ACCEPTED -> true;
@@ -375,7 +400,7 @@ final class KnownProcesses {
         };
     }
 
-    /** Processes that have not confirmed that they have handled own messages up to this one. */
+    /** Returns the processes that have not confirmed handling this process's messages up to the given number. */
     List<ProcessId> behind(long number) {
         return remotes.values().stream()
                 .filter(remote -> remote.confirms() && remote.confirmed(self) < number)
@@ -384,10 +409,10 @@ final class KnownProcesses {
     }
 
     /**
-     * The progress with the messages of one sender, for the digest to a process.
+     * Returns the progress for one sender's messages, for the digest sent to a process.
      *
      * @param unheard see {@link #unheardBy}
-     * @param allSpeakOfAll if false, the digest confirms only what everybody has handled
+     * @param allSpeakOfAll if false, the digest confirms only the messages that all processes have handled
      */
     Progress progress(SenderLog log, RemoteProcess to, List<RemoteProcess> unheard, boolean allSpeakOfAll) {
         long deliveredAround = log.delivered();
@@ -397,9 +422,9 @@ final class KnownProcesses {
             deliveredAround = remote.isStopped ? deliveredAround : Math.min(deliveredAround, its.delivered());
             handledAround = allSpeakOfAll ? Math.min(handledAround, its.handled()) : handledAround;
         }
-        // Senders that are over count as handled, so the messages before theirs have to as well
+        // The messages of departed senders count as handled, so causally earlier messages must count as handled too
         handledAround = Math.max(handledAround, log.forgotten());
-        // The receiver would ask for own messages that are still to be sent to it
+        // Omit local messages that have not been pushed yet, or the receiver would request them
         long known = log == own ? Math.max(to.pushed, own.forgotten()) : log.known();
         Presence presence = isLinked(log) ? Presence.LINKED : Presence.NOT_LINKED;
         return new Progress(

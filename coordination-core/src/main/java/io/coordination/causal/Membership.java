@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which processes are waited for, and which have left for good. */
+/** Decides which processes to wait for, and which have left permanently. */
 final class Membership {
 
     private static final long LOOKS = 1_000_000_000;
@@ -20,7 +20,10 @@ final class Membership {
     private final Outlet outlet;
     private long lookAt = Alarm.NEVER;
 
-    /** Since when the same message has taken the room. A process that had nothing to do before that was not behind. */
+    /**
+     * The time since which the same message has blocked the window. A process that was idle before that time is not
+     * considered behind.
+     */
     private long fullSince = Alarm.NEVER;
 
     private long forgottenThen;
@@ -31,13 +34,13 @@ final class Membership {
         this.outlet = outlet;
     }
 
-    /** There is no room to publish: a process may stand still. */
+    /** Schedules an early check because the publish window is full, possibly due to a stalled process. */
     void lookForRoom(long now) {
         lookAt = Math.min(lookAt, now + LOOKS_FOR_ROOM);
         outlet.wakeBy(lookAt);
     }
 
-    /** A process may be over soon. */
+    /** Schedules a check because a process may be about to depart. */
     void lookSoon(long now) {
         if (lookAt == Alarm.NEVER) {
             lookAt = now + LOOKS;
@@ -45,7 +48,7 @@ final class Membership {
         outlet.wakeBy(lookAt);
     }
 
-    /** A later process of the same node takes part now. */
+    /** Called when a later process with the same node id has joined. */
     void replaced(ProcessId by) {
         for (RemoteProcess each : List.copyOf(processes.remotes.values())) {
             if (each.process.nodeId().equals(by.nodeId()) && each.process.incarnation() < by.incarnation()) {
@@ -54,7 +57,7 @@ final class Membership {
         }
     }
 
-    /** Messages are no longer kept for processes that have stopped. */
+    /** Stops retaining messages for processes that have stopped. */
     void dropStopped() {
         for (RemoteProcess each : List.copyOf(processes.remotes.values())) {
             if (each.isStopped) {
@@ -63,7 +66,7 @@ final class Membership {
         }
     }
 
-    /** The process is not waited for any more. */
+    /** Stops waiting for the process. */
     void leave(RemoteProcess remote, Reason reason) {
         if (remote.waitedFor && remote.counts()) {
             long first = remote.progress(processes.self).handled() + 1;
@@ -79,9 +82,10 @@ final class Membership {
     }
 
     /**
-     * Returns whether something may go on: a process is not waited for any more, or missing messages are skipped.
+     * Returns whether progress may now be possible, because a process is no longer waited for or missing messages were
+     * skipped.
      *
-     * @param isFull whether there is no room for a message that is to be published
+     * @param isFull whether the window has no capacity for a pending message
      */
     boolean tick(boolean isFull, long now) {
         if (lookAt > now) {
@@ -91,7 +95,7 @@ final class Membership {
         boolean stoodStill = now - lookAt > LOOKS_FOR_ROOM;
         lookAt = Alarm.NEVER;
         if (stoodStill) {
-            // This process reads what has come meanwhile, before it takes others for silent
+            // This process was paused, so read pending input before treating other processes as unresponsive
             lookForRoom(now);
             return false;
         }
@@ -101,7 +105,7 @@ final class Membership {
             fullSince = now;
         }
         forgottenThen = processes.own.forgotten();
-        // Messages for processes that stand still do not count in the window, but they are kept: perhaps too many
+        // Messages for stalled processes do not count toward the window, but they are retained and may exceed the limit
         boolean isKeptTooMuch = isFull && processes.own.known() - processes.handledByAwake(now) < settings.window();
         boolean hasChanged = false;
         for (RemoteProcess remote : List.copyOf(processes.remotes.values())) {
@@ -139,7 +143,7 @@ final class Membership {
                 : null;
     }
 
-    /** Returns whether the sender is over. */
+    /** Returns whether the sender has departed. */
     private boolean look(SenderLog log, long now) {
         if (log == processes.own || !isGone(log.sender)) {
             log.goneSince = Alarm.NEVER;
@@ -149,7 +153,7 @@ final class Membership {
             log.goneSince = now;
         }
         long known = processes.known(log);
-        // A process is forgotten only when all have handled its messages, however long that takes
+        // A process is forgotten only after all processes have handled its messages, however long that takes
         if (log.forgotten() == log.delivered() && known == log.delivered()) {
             if (processes.ahead().containsKey(log.sender)) {
                 skipWhatIsAhead();
@@ -168,15 +172,15 @@ final class Membership {
         return false;
     }
 
-    /** Whether this process does not wait for it any more, and no linked process has a link to it. */
+    /** Whether this process no longer waits for the given process, and no linked process has a link to it. */
     private boolean isGone(ProcessId process) {
         return !processes.remotes.containsKey(process)
                 && processes.remotes.values().stream().noneMatch(remote -> remote.linked && remote.isLinkedTo(process));
     }
 
     /**
-     * Skips all messages that are part of the state that subscribers took over, as some of them are lost. The others would be
-     * delivered without messages that happened before them.
+     * Skips all messages included in the subscribers' restored state, because some of them are lost. Otherwise, the
+     * rest would be delivered without their causal predecessors.
      */
     void skipWhatIsAhead() {
         Map.copyOf(processes.ahead()).forEach((sender, last) -> {
@@ -191,7 +195,7 @@ final class Membership {
     }
 
     private void skipped(SenderLog log, long last, boolean handledByOthers) {
-        MessagesSkipped skipped = new MessagesSkipped(log.sender, log.delivered() + 1, last, handledByOthers);
-        outlet.tell(observer -> observer.skipped(skipped));
+        MessagesSkipped event = new MessagesSkipped(log.sender, log.delivered() + 1, last, handledByOthers);
+        outlet.tell(observer -> observer.skipped(event));
     }
 }

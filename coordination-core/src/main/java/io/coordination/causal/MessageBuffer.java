@@ -8,14 +8,14 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages of one sender by their numbers. Each has its own place in an array, which grows with the distance between the first and
- * the last number.
+ * The messages of one sender, indexed by number. Each message has its own slot in an array, which grows with the
+ * distance between the lowest and the highest number.
  */
 final class MessageBuffer {
 
     private static final int SMALLEST = 16;
 
-    /** A larger array is released when it is empty. */
+    /** A larger array is released when it becomes empty. */
     private static final int MOST_IDLE = 1_024;
 
     private @Nullable Published[] places = new Published[SMALLEST];
@@ -27,7 +27,7 @@ final class MessageBuffer {
         return message != null && message.id().number() == number ? message : null;
     }
 
-    /** Replaces a message with the same number. */
+    /** Adds a message, replacing any message with the same number. */
     void add(Published message) {
         Object unused = remove(message.id().number());
         while (places[place(message.id().number())] != null) {
@@ -51,7 +51,7 @@ final class MessageBuffer {
         return message;
     }
 
-    /** Returns the messages with such numbers, in order. */
+    /** Returns the messages whose numbers match the predicate, in order. */
     List<Published> all(LongPredicate numbers) {
         List<Published> found = new ArrayList<>();
         for (Published message : places) {
@@ -72,7 +72,7 @@ final class MessageBuffer {
         places = new Published[2 * before.length];
         for (Published message : before) {
             if (message != null) {
-                // In an array of twice the length no two of them have the same place
+                // Doubling the length cannot cause two messages to share a slot
                 places[place(message.id().number())] = message;
             }
         }

@@ -5,10 +5,10 @@ package io.coordination.causal;
 public interface MessageHandler<T> {
 
     /**
-     * Handles one message. After an exception the message is given again, and messages that depend on it wait.
+     * Handles one message. If this method throws, the message is redelivered and dependent messages wait.
      *
-     * <p>Threads: those of the synchronizer's executor; one call at a time, unless the subscriber allows more. May block, and may
-     * publish. Is interrupted if it takes longer than {@link SubscriberOptions#timeout}.
+     * <p>Called on the synchronizer's executor, one call at a time unless the subscriber allows concurrency. The method
+     * may block and may publish. It is interrupted if it runs longer than {@link SubscriberOptions#timeout}.
      */
     void handle(ReceivedMessage<T> message) throws Exception;
 }

@@ -7,7 +7,7 @@ import java.util.Objects;
  * Identifies a message.
  *
  * @param sender the process that published it
- * @param number the first one of a process has 1, the next one 2
+ * @param number the sequence number within that process, starting at 1
  */
 public record MessageId(ProcessId sender, long number) {
 
@@ -15,7 +15,7 @@ public record MessageId(ProcessId sender, long number) {
         Objects.requireNonNull(sender, "sender");
         if (number < 1) {
             throw new IllegalArgumentException(
-                    "The messages of a process are numbered from 1, but this is " + number + ".");
+                    "The message number must be at least 1, but was " + number + ".");
         }
     }
 

@@ -19,33 +19,33 @@ final class MessageLog implements MessageObserver {
 
     @Override
     public void refused(String topic, MessageRefusedException.Reason reason) {
-        log.debug("A message to {} is refused: {}", topic, reason);
+        log.debug("Refused a message to {}: {}", topic, reason);
     }
 
     @Override
     public void heldBack(MessageId id, MessageId waitsFor) {
-        log.debug("{} waits for {}", id, waitsFor);
+        log.debug("{} is waiting for {}", id, waitsFor);
     }
 
     @Override
     public void handled(String subscriber, MessageId id, Duration took) {
         if (log.isDebugEnabled()) {
-            log.debug("{} has handled {} in {}", subscriber, id, took);
+            log.debug("{} handled {} in {}", subscriber, id, took);
         }
     }
 
     @Override
     public void failed(String subscriber, MessageId id, int attempt, Duration took, Throwable cause) {
-        log.warn("{} has failed to handle {} (attempt {}, after {})", subscriber, id, attempt, took, cause);
+        log.warn("{} failed to handle {} (attempt {}, after {})", subscriber, id, attempt, took, cause);
     }
 
     @Override
     public void deadLetter(DeadLetter letter) {
         String why = letter.attempts() == 0
-                ? "its payload cannot be read as the type that the subscriber has declared"
-                : "its handler has failed " + letter.attempts() + " times";
+                ? "its payload cannot be read as the type that the subscriber declared"
+                : "its handler failed " + letter.attempts() + " times";
         log.error(
-                "{} has given up {} of topic {}: {}. Later messages are handled. Correct the cause, and give the dead letter again if it is still needed.",
+                "{} has given up on {} of topic {}: {}. Later messages are still handled." + " Fix the cause, and redeliver the dead letter if it is still needed.",
                 letter.subscriber(),
                 letter.id(),
                 letter.topic(),
@@ -55,26 +55,26 @@ final class MessageLog implements MessageObserver {
 
     @Override
     public void deadLetterNotTaken(DeadLetter letter, Throwable failure) {
-        log.error("The DeadLetters of the application have failed with {}. The message is lost.", letter.id(), failure);
+        log.error("The application's DeadLetters failed to accept {}. The message is lost.", letter.id(), failure);
     }
 
     @Override
     public void dropped(DropReason reason) {
-        log.debug("A message of another process is not taken: {}", reason);
+        log.debug("Dropped a message from another instance: {}", reason);
     }
 
     @Override
     public void repaired(MessageId id) {
-        log.debug("{} was missing and has come", id);
+        log.debug("Received the missing message {}", id);
     }
 
     @Override
     public void skipped(MessagesSkipped skipped) {
         String why = skipped.handledByOthers()
-                ? "this process was away for too long, and the others no longer keep them."
-                : "their sender is gone, and no other process has them.";
+                ? "this instance was unreachable for too long, and the other instances no longer retain" + " them."
+                : "their sender is gone, and no other instance has them.";
         log.warn(
-                "Subscribers here are not given messages {} to {} of {}: {}",
+                "Subscribers on this instance will not receive messages {} to {} of {}: {}",
                 skipped.first(),
                 skipped.last(),
                 skipped.sender(),
@@ -84,17 +84,17 @@ final class MessageLog implements MessageObserver {
     @Override
     public void left(MemberLeft left) {
         if (left.reason() == MemberLeft.Reason.REPLACED) {
-            log.info("{} is not waited for any more: a later process of its node goes on.", left.process());
+            log.info("No longer waiting for {}: it was replaced by a later process with the same node id.", left.process());
         } else if (left.firstUnhandled() == 0) {
             log.info(
-                    "{} is not waited for any more ({}). It has handled all messages of this process.",
+                    "No longer waiting for {} ({}). It has handled all messages from this instance.",
                     left.process(),
                     left.reason());
         } else {
             // A process that shuts down is expected to miss the last messages
             log.atLevel(left.reason() == MemberLeft.Reason.GOODBYE ? Level.INFO : Level.WARN)
                     .log(
-                            "{} is not waited for any more ({}). It has not handled messages {} to {} of this process.",
+                            "No longer waiting for {} ({}). It has not handled messages {} to {} from" + " this instance.",
                             left.process(),
                             left.reason(),
                             left.firstUnhandled(),
@@ -104,11 +104,11 @@ final class MessageLog implements MessageObserver {
 
     @Override
     public void leftEarly() {
-        log.warn("This process shuts down before others have confirmed its last messages. They may lack some.");
+        log.warn("This instance is shutting down before other instances have confirmed its last messages." + " They may miss some.");
     }
 
     @Override
     public void joined() {
-        log.debug("Takes part in messages between instances");
+        log.debug("Joined messaging between instances");
     }
 }

@@ -4,89 +4,96 @@ import io.coordination.ProcessId;
 import java.time.Duration;
 
 /**
- * Receives the events of messages. Does nothing by default.
+ * Receives messaging events. All methods do nothing by default.
  *
- * <p>Threads: any, one call after another but for {@link #refused}, {@link #handled} and {@link #failed}. Must not block and not
- * throw.
+ * <p>Methods may be called on any thread. Calls are sequential, except for {@link #refused}, {@link #handled} and
+ * {@link #failed}. Implementations must not block or throw.
  */
 public interface MessageObserver {
 
-    /** This process has published a message, whose payload has so many bytes. */
+    /** This process has published a message with a payload of the given size. */
     default void published(String topic, MessageId id, int bytes) {}
 
-    /** This process has not published a message. */
+    /** This process has refused to publish a message. */
     default void refused(String topic, MessageRefusedException.Reason reason) {}
 
-    /** A message came too early, and is kept until another one has come. */
+    /** A message arrived too early, and is held back until another message arrives. */
     default void heldBack(MessageId id, MessageId waitsFor) {}
 
     /** A subscriber has handled a message. */
     default void handled(String subscriber, MessageId id, Duration took) {}
 
-    /** A handler has failed, the first time with the attempt 1. It is called again if there are attempts left. */
+    /** A handler has failed. Attempts are numbered from 1, and the handler is called again if any attempts remain. */
     default void failed(String subscriber, MessageId id, int attempt, Duration took, Throwable cause) {}
 
-    /** A subscriber has given up a message. */
+    /** A subscriber has given up on a message. */
     default void deadLetter(DeadLetter letter) {}
 
     /** {@link DeadLetters#take} has failed, and the message is lost. */
     default void deadLetterNotTaken(DeadLetter letter, Throwable failure) {}
 
-    /** A message of another process was not taken. */
+    /** A message from another process was dropped. */
     default void dropped(DropReason reason) {}
 
-    /** A missing message came when it was asked for. */
+    /** A missing message was received after being requested. */
     default void repaired(MessageId id) {}
 
-    /** Subscribers of this process are not given messages that others were given. */
+    /** Subscribers of this process will not receive messages that other processes received. */
     default void skipped(MessagesSkipped skipped) {}
 
-    /** This process goes on without another one. */
+    /** This process no longer waits for another process. */
     default void left(MemberLeft left) {}
 
-    /** This process takes part from here on, or again. */
+    /** This process has joined or rejoined. */
     default void joined() {}
 
-    /** This process closes before others have confirmed that they have all its messages. */
+    /** This process is closing before the other processes have confirmed receipt of all its messages. */
     default void leftEarly() {}
 
     enum DropReason {
-        /** It was there already. */
+        /** The message was already received. */
         DUPLICATE,
-        /** It is further ahead of what was handled than a sender may be. It is asked for later. */
+        /**
+         * The message is further ahead of the handled messages than the sender's window allows. It will be requested
+         * later.
+         */
         BEYOND_WINDOW,
-        /** Too many bytes are not handled. It is asked for later. */
+        /** The buffer for unhandled messages is full. The message will be requested later. */
         NO_ROOM,
-        /** More processes are known than can be. */
+        /** The maximum number of known processes has been reached. */
         TOO_MANY_PROCESSES,
-        /** It contradicts what this process knows: it comes after a message that this process has not published. */
+        /** The message is inconsistent: it depends on a message of this process that was never published. */
         IMPOSSIBLE
     }
 
     /**
-     * Messages that subscribers of this process are not given.
+     * Messages that the subscribers of this process will not receive.
      *
-     * @param handledByOthers true if others have handled them, and no longer keep them; subscribers that take over state were given
-     *     the state that contains them. False if their sender is gone, and no process has them
+     * @param handledByOthers true if other processes have handled the messages and no longer retain them, in which case
+     *     subscribers with state transfer received state that includes them; false if their sender is gone and no
+     *     process has them
      */
     record MessagesSkipped(ProcessId sender, long first, long last, boolean handledByOthers) {}
 
     /**
-     * A process that is not waited for any more.
+     * A process that is no longer waited for.
      *
-     * @param firstUnhandled the first message of this process that it has not confirmed to have handled; 0 if there is none
+     * @param firstUnhandled the first message from this process that the other process has not confirmed as handled, or
+     *     0 if there is none
      * @param lastUnhandled the last such message
      */
     record MemberLeft(ProcessId process, Reason reason, long firstUnhandled, long lastUnhandled) {
 
         public enum Reason {
-            /** It has closed. If it had an {@link Inbox}, its messages were kept until now. */
+            /** The process has shut down. If it had an {@link Inbox}, messages were retained for it until now. */
             GOODBYE,
-            /** A later process of its node takes part, and is given the messages that this one has not handled. */
+            /**
+             * A later process with the same node id has joined, and receives the messages that this one did not handle.
+             */
             REPLACED,
-            /** It was not linked for too long. */
+            /** The process had no link for too long. */
             SILENT,
-            /** It has handled nothing for too long. */
+            /** The process made no progress for too long. */
             BEHIND
         }
     }

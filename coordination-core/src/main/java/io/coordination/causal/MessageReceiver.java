@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Reads messages from the channel. Hands on those that came at once together. */
+/** Reads messages from the channel. Messages that arrive together are passed on as one batch. */
 record MessageReceiver(BiConsumer<ProcessId, List<SyncMessage>> receiver) implements Channel.BulkReceiver {
 
     static final Destination MESSAGES = new Destination("messages");
@@ -37,7 +37,10 @@ record MessageReceiver(BiConsumer<ProcessId, List<SyncMessage>> receiver) implem
         receiver.accept(from, messages);
     }
 
-    /** A message keeps the whole array that it came in. So it is copied unless the messages of that array fill most of it. */
+    /**
+     * A message retains the whole array in which it arrived, so it is copied unless the messages in that array fill
+     * most of it.
+     */
     private static Body toKeep(Body body, int bytesOfAll) {
         return 4L * bytesOfAll >= 3L * body.array().length ? body : Body.of(body.bytes());
     }

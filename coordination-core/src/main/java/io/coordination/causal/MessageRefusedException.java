@@ -3,21 +3,21 @@ package io.coordination.causal;
 import io.coordination.CoordinationException;
 import org.jspecify.annotations.Nullable;
 
-/** A message was not published. */
+/** Thrown when a message is not published. */
 public final class MessageRefusedException extends CoordinationException {
 
     public enum Reason {
-        /** Others are behind, and did not catch up in time. */
+        /** Other instances are behind and did not catch up in time. */
         NO_ROOM,
-        /** This process has not begun to take part, or catches up. */
+        /** This instance has not joined yet, or is catching up. */
         NOT_JOINED,
-        /** It is larger than a message can be. */
+        /** The message exceeds the maximum size. */
         TOO_LARGE,
-        /** Its payload cannot be written, or its topic has no name. */
+        /** The payload cannot be serialized, or the topic has no name. */
         INVALID,
         /** The synchronizer is closed. */
         CLOSED,
-        /** It was to leave with a transaction, which was rolled back. */
+        /** The message was to be published with a transaction that was rolled back. */
         ROLLED_BACK
     }
 

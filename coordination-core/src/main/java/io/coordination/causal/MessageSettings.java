@@ -4,13 +4,14 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * Limits of messages, over all topics.
+ * Limits for messages, across all topics.
  *
- * @param window the most messages of one process that others have not handled
- * @param unhandledBytes the most bytes of payloads of this process that others have not handled; as many are kept of each other
- *     process, to repeat them
- * @param bufferedBytes the most bytes of payloads that have come and were not handled; further messages are asked for later
- * @param patience how long others wait for a process that is silent, or handles nothing, before they go on without it
+ * @param window the maximum number of a process's messages that other processes have not yet handled
+ * @param unhandledBytes the maximum payload bytes from this process that other processes have not yet handled; the same
+ *     amount is retained for each other process, for retransmission
+ * @param bufferedBytes the maximum payload bytes that were received but not yet handled; further messages are requested
+ *     later
+ * @param patience how long to wait for a process that is unreachable or makes no progress before continuing without it
  */
 public record MessageSettings(int window, long unhandledBytes, long bufferedBytes, Duration patience) {
 
@@ -18,10 +19,13 @@ public record MessageSettings(int window, long unhandledBytes, long bufferedByte
 
     public static final int LARGEST_WINDOW = 1 << 20;
 
-    /** The most bytes of one payload. */
+    /** The maximum size of a payload, in bytes. */
     public static final int LARGEST_PAYLOAD = SyncMessage.LARGEST_PAYLOAD;
 
-    /** So many times more may be published by handlers, and kept for a process that stands still. */
+    /**
+     * The factor by which the limits may be exceeded for messages published by handlers and messages retained for a
+     * stalled process.
+     */
     static final int RESERVE = 16;
 
     private static final MessageSettings DEFAULTS =
@@ -30,16 +34,16 @@ public record MessageSettings(int window, long unhandledBytes, long bufferedByte
     public MessageSettings {
         if (window < SMALLEST_WINDOW || window > LARGEST_WINDOW) {
             throw new IllegalArgumentException(
-                    "window is from " + SMALLEST_WINDOW + " to " + LARGEST_WINDOW + ", but was " + window + ".");
+                    "window must be from " + SMALLEST_WINDOW + " to " + LARGEST_WINDOW + ", but was " + window + ".");
         }
         requireRoom(unhandledBytes, "unhandledBytes");
         requireRoom(bufferedBytes, "bufferedBytes");
         if (Objects.requireNonNull(patience, "patience").compareTo(Duration.ofSeconds(1)) < 0) {
-            throw new IllegalArgumentException("patience is at least 1 s, but was " + patience + ".");
+            throw new IllegalArgumentException("patience must be at least 1 s, but was " + patience + ".");
         }
     }
 
-    /** {@return the defaults: 1,024 messages, 16 MiB each, 30 s} */
+    /** {@return the defaults: a window of 1,024 messages, 16 MiB for each byte limit, and a timeout of 30 s} */
     public static MessageSettings defaults() {
         return DEFAULTS;
     }
@@ -63,7 +67,7 @@ public record MessageSettings(int window, long unhandledBytes, long bufferedByte
     private static void requireRoom(long bytes, String name) {
         if (bytes < LARGEST_PAYLOAD) {
             throw new IllegalArgumentException(
-                    name + " is at least " + LARGEST_PAYLOAD + ", the most of one message, but was " + bytes + ".");
+                    name + " must be at least " + LARGEST_PAYLOAD + ", the maximum size of a message, but was " + bytes + ".");
         }
     }
 }

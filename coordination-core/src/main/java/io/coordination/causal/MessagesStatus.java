@@ -6,15 +6,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a process is with messages, at one moment.
+ * A snapshot of a process's messaging progress.
  *
- * @param clock the number of messages of each process that were given to subscribers here
- * @param members the others that it is linked to, or was lately
- * @param heldBack messages that came too early, with what each one waits for; at most {@link #MOST_HELD_BACK}
- * @param heldBackMessages how many came too early
- * @param bufferedBytes bytes of payloads that came and were not handled
- * @param unhandledMessages own messages that not everybody has handled
- * @param keptBytes bytes of payloads that are kept for others
+ * @param clock the number of messages from each process that were delivered to local subscribers
+ * @param members the other processes that are or were recently linked
+ * @param heldBack the messages that arrived too early, each with the message it is waiting for; at most
+ *     {@link #MOST_HELD_BACK}
+ * @param heldBackMessages the number of messages that arrived too early
+ * @param bufferedBytes the payload bytes that were received but not yet handled
+ * @param unhandledMessages the number of this process's messages that not all processes have handled
+ * @param keptBytes the payload bytes retained for other processes
  */
 public record MessagesStatus(
         ProcessId process,
@@ -36,45 +37,47 @@ public record MessagesStatus(
         heldBack = List.copyOf(heldBack);
     }
 
-    /** {@return the longest time that a message has waited; null if none waits} */
+    /** {@return the longest time that a held-back message has been waiting, or null if there is none} */
     public @Nullable Duration longestHeldBack() {
         return heldBack.stream().map(HeldBack::since).max(Duration::compareTo).orElse(null);
     }
 
-    /** Whether a process takes part. */
+    /** The participation state of a process. */
     public enum State {
         NEW,
-        /** It looks for a point at which to begin. Subscribers are given nothing yet. */
+        /** The process is determining its starting point. Subscribers receive nothing yet. */
         JOINING,
-        /** It takes part. */
+        /** The process is participating. */
         JOINED,
-        /** It has missed messages that others no longer keep, and goes on where another process is. */
+        /**
+         * The process has missed messages that are no longer retained, and is resuming from another process's position.
+         */
         RESYNCING,
         CLOSED
     }
 
     /**
-     * Another process.
+     * The progress of another process.
      *
-     * @param waitedFor whether messages are kept for it; not if it was silent, or behind, for too long
-     * @param undelivered how many messages of this process its subscribers were not given yet
-     * @param unhandled how many messages of this process it has not handled yet
+     * @param waitedFor whether messages are retained for it; false if it was unreachable or behind for too long
+     * @param undelivered the number of this process's messages not yet delivered to its subscribers
+     * @param unhandled the number of this process's messages that it has not yet handled
      */
     public record MemberProgress(
             ProcessId process, boolean linked, boolean waitedFor, long undelivered, long unhandled) {}
 
     /**
-     * A subscriber of this process.
+     * The progress of a local subscriber.
      *
-     * @param running messages that it handles, or is to be given again
-     * @param attempt the highest attempt of those; 0 if it handles none
+     * @param running the number of messages being handled or awaiting redelivery
+     * @param attempt the highest attempt number among those messages, or 0 if there are none
      */
     public record SubscriberProgress(String name, String topic, int waiting, int running, int attempt) {}
 
     /**
-     * A message that came too early. The oldest one of each sender comes first.
+     * A message that arrived too early. The oldest message of each sender is listed first.
      *
-     * @param since how long the messages of its sender have waited
+     * @param since how long its sender's messages have been waiting
      */
     public record HeldBack(MessageId id, MessageId waitsFor, Duration since) {}
 }

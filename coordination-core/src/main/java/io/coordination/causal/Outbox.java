@@ -9,49 +9,56 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps durable messages until every subscriber has handled them, together with the data that their transactions write.
+ * Stores durable messages, atomically with the data written by their transactions, until every subscriber has handled
+ * them.
  *
- * <p>Threads: any. Blocking: may. Failure: exceptions of the store reach the caller as they are; nothing is written then.
+ * <p>Implementations must be thread-safe and may block. Store exceptions propagate to the caller unchanged, and nothing
+ * is written in that case.
  */
 public interface Outbox {
 
     /**
-     * Writes a message in the transaction of the calling thread, or at once if there is none.
+     * Writes a message in the calling thread's transaction, or immediately if there is none.
      *
-     * @param owner the process that sends it after the commit
+     * @param owner the process that sends the message after the commit
      * @return the message, without an id
-     * @throws IllegalStateException if the transaction of the thread cannot write here
+     * @throws IllegalStateException if the thread's transaction cannot write to this outbox
      */
     Row add(ProcessId owner, String topic, Body payload);
 
     /**
-     * Sets the ids of messages and the process that sends them from now on, in one transaction.
+     * Assigns ids and a new owner to messages, in one transaction.
      *
-     * @param ids in the order of the messages
-     * @return the keys of the messages that were still here, and had no other owner meanwhile
+     * @param ids the ids, in the order of the messages
+     * @return the keys of the messages that were still in the outbox and had not changed owner
      */
     Set<String> claim(List<Row> messages, ProcessId owner, List<MessageId> ids);
 
     /** Removes messages that every subscriber has handled. */
     void remove(Collection<String> keys);
 
-    /** {@return the processes that have messages here, each with the time of its oldest one} Times of one process rise. */
+    /**
+     * {@return the processes that have messages in the outbox, each with the time of its oldest message} The times of a
+     * process are increasing.
+     */
     Map<ProcessId, Long> owners();
 
-    /** {@return the senders in the ids of the messages that are here} */
+    /** {@return the senders in the ids of the stored messages} */
     Set<ProcessId> senders();
 
-    /** {@return how many messages were here when {@link #owners} was called last} Does not block. */
+    /** {@return the number of stored messages as of the last call to {@link #owners}} Does not block. */
     long size();
 
-    /** {@return the first messages of a process: those with an id in their order, then the others as they were written} */
+    /**
+     * {@return the first messages of a process: messages with an id in id order, followed by the rest in write order}
+     */
     List<Row> first(ProcessId owner, int most);
 
     /**
      * A message in the outbox.
      *
      * @param owner the process that sends it
-     * @param id null until it is sent for the first time
+     * @param id null until the message is first sent
      */
     record Row(String key, ProcessId owner, @Nullable MessageId id, String topic, Body payload) {}
 }

@@ -7,52 +7,54 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Takes the effects of a {@link Broadcast}. Messages leave this process after the step. */
+/** Receives the effects of a {@link Broadcast}. Messages are sent after the current step. */
 interface Outlet {
 
-    /** {@link Broadcast#tick} is to be called at this time, or before. */
+    /** Requests a call to {@link Broadcast#tick} no later than the given time. */
     void wakeBy(long nanos);
 
     /** Sends a message that may be lost. */
     void send(ProcessId to, SyncMessage message);
 
-    /** Sends a notice that may be lost, unless the receiver is of a release that cannot read it. */
+    /** Sends a notice that may be lost, unless the receiver runs a release that cannot read it. */
     void send(ProcessId to, StopNotice notice);
 
-    /** Sends a new own message. Calls {@link Transmissions#refused} for each link that has no room. */
+    /** Sends a new message from this process. Calls {@link Transmissions#refused} for each link that is full. */
     void publish(List<ProcessId> to, Published message);
 
-    /** Sends own messages as {@link Transmissions#next} returns them, until there is none. */
+    /** Sends this process's messages as {@link Transmissions#next} returns them, until none is left. */
     void push(ProcessId to);
 
     /**
      * Queues a message for the subscribers of this process.
      *
-     * @return how many there are; {@link Deliveries#handled} is called for each one
+     * @return the number of subscribers; {@link Deliveries#handled} is called for each of them
      */
     int deliver(UnhandledMessage message);
 
-    /** Asks subscribers for their state after all that was delivered so far, and calls {@link CutRequests#taken}. */
+    /**
+     * Requests the subscribers' state after all messages delivered so far, and then calls {@link CutRequests#taken}.
+     */
     void takeCut(ProcessId asker, long attempt, Cut cut);
 
     /**
-     * Hands subscribers the state of others, after all that was delivered so far.
+     * Passes another process's state to the subscribers, after all messages delivered so far.
      *
-     * @param snapshots by the names of subscribers
-     * @param included the snapshots contain the messages up to these, which are delivered all the same
+     * @param snapshots the snapshots by subscriber name
+     * @param included the last messages included in the snapshots; these messages are still delivered
      */
     void takeOver(Map<String, byte[]> snapshots, Map<ProcessId, Long> included);
 
     /**
-     * Subscribers handle the messages that come from now on after all earlier ones. They may depend on those by way of skipped
-     * messages, which their clocks do not tell.
+     * Makes subscribers handle subsequent messages only after all earlier ones. They may depend on earlier messages
+     * through skipped messages, which their clocks do not show.
      */
     void barrier();
 
-    /** The guarantee is true of own messages up to this one. */
+    /** Reports that the guarantee is satisfied for this process's messages up to the given number. */
     void confirmed(Guarantee guarantee, long number);
 
-    /** A process has left for good, and everybody has handled all its messages. */
+    /** Reports that a process has left permanently and that all processes have handled its messages. */
     void over(ProcessId process);
 
     void tell(Consumer<MessageObserver> news);

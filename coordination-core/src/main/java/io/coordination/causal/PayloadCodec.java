@@ -8,39 +8,47 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Writes payloads as bytes, and reads them as the type that a subscriber has declared. Safe for any thread. */
+/**
+ * Serializes payloads to bytes, and deserializes them as the type that a subscriber declares. Implementations must be
+ * thread-safe.
+ */
 public interface PayloadCodec {
 
     /**
-     * Writes a payload, which is not null.
+     * Serializes a non-null payload.
      *
-     * @throws Exception if it cannot be written: the message is refused
+     * @throws Exception if the payload cannot be serialized, in which case the message is refused
      */
     byte[] write(Object value) throws Exception;
 
     /**
-     * Reads a payload. Does not return null.
+     * Deserializes a payload. Never returns null.
      *
-     * @param bytes from {@link #write}, here or in another process
-     * @throws Exception if the bytes are not of this type: the message becomes a dead letter
+     * @param bytes the result of {@link #write} in this or another process
+     * @throws Exception if the bytes are not of the given type, in which case the message becomes a dead letter
      */
     Object read(byte[] bytes, Type type) throws Exception;
 
-    /** As {@link #read(byte[], Type)}, from a part of an array, which must not be changed. Override it to save a copy. */
+    /**
+     * Same as {@link #read(byte[], Type)}, but reads from a range of an array, which must not be modified. Override
+     * this method to avoid a copy.
+     */
     default Object read(byte[] array, int offset, int length, Type type) throws Exception {
         return read(length == array.length ? array : Arrays.copyOfRange(array, offset, offset + length), type);
     }
 
     /**
-     * Tells two kinds of payload in one topic apart. A subscriber is not given the payloads of another subscriber's kind.
+     * Distinguishes two kinds of payload in one topic. A subscriber does not receive payloads of another subscriber's
+     * kind.
      *
-     * @return a quick test for payloads that are of the other type and not of the declared one; null if there is none
+     * @return a fast test for payloads that are of the other type and not of the declared type, or null if there is no
+     *     such test
      */
     default @Nullable Predicate<Body> otherKind(Type declared, Type other) {
         return null;
     }
 
-    /** {@return a test for payloads that are not of the declared type, but of another one of its topic} */
+    /** {@return a test for payloads that are not of the declared type, but of another type used in the same topic} */
     default Predicate<Body> otherKinds(Type declared, List<Type> ofTopic) {
         List<Type> unread = List.of(Body.class, Envelope.class);
         return ofTopic.stream()

@@ -4,7 +4,10 @@ import io.coordination.causal.MessageRefusedException.Reason;
 import io.coordination.channel.Body;
 import java.lang.reflect.Type;
 
-/** Writes and reads payloads. A {@link Body} travels as it is: messages of this library do not depend on the codec of the application. */
+/**
+ * Serializes and deserializes payloads. A {@link Body} is sent unchanged, so that this library's own messages do not
+ * depend on the application's codec.
+ */
 record Payloads(PayloadCodec codec, Refusals refusals) {
 
     Body write(String topic, Object payload, int mostBytes) {
@@ -13,11 +16,10 @@ record Payloads(PayloadCodec codec, Refusals refusals) {
             Topics.require(topic);
             bytes = write(payload);
         } catch (Exception | LinkageError | StackOverflowError unwritable) {
-            throw refusals.of(topic, Reason.INVALID, "It cannot be written: " + unwritable.getMessage(), unwritable);
+            throw refusals.of(topic, Reason.INVALID, "It cannot be serialized: " + unwritable.getMessage(), unwritable);
         }
         if (bytes.length > mostBytes) {
-            String why = "It has " + bytes.length + " bytes, and may have " + mostBytes
-                    + ". Publish where the data is instead of the data.";
+            String why = "It has " + bytes.length + " bytes, but the maximum is " + mostBytes + ". Publish a reference to the data instead of the data itself.";
             throw refusals.of(topic, Reason.TOO_LARGE, why, null);
         }
         return Body.of(bytes);
@@ -25,7 +27,7 @@ record Payloads(PayloadCodec codec, Refusals refusals) {
 
     byte[] write(Object value) throws Exception {
         if (value == null) {
-            throw new IllegalArgumentException("the payload is null");
+            throw new IllegalArgumentException("the payload must not be null");
         }
         return value instanceof Body raw ? raw.bytes() : codec.write(value);
     }

@@ -22,10 +22,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a {@link Broadcast}: takes its steps one at a time. An {@link EffectRunner} carries out their effects. */
+/** Drives a {@link Broadcast} by running its steps one at a time. An {@link EffectRunner} carries out their effects. */
 final class PeerSynchronizer implements CrossInstanceSynchronizer {
 
-    /** For messages that need no confirmation, such as the last report of a connection. */
+    /** The shutdown timeout for messages that need no confirmation, such as the last report of a connection. */
     private static final Duration BRIEF_FAREWELL = Duration.ofMillis(250);
 
     private final @Nullable Channel channel;
@@ -36,7 +36,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
     private final Stepper stepper;
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
-    // Only in steps
+    // Accessed only within steps
     private final EffectRunner effects;
     private final Broadcast broadcast;
     private final Publications publications;
@@ -93,7 +93,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
             if (stepper.take(now -> publications.withdraw(publication))) {
-                String why = "The thread was interrupted while it waited for room.";
+                String why = "The thread was interrupted while waiting for capacity.";
                 throw refusals.of(publication.topic, Reason.NO_ROOM, why, interrupted);
             }
         } catch (ExecutionException impossible) {
@@ -107,13 +107,11 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
 
     private static String whyRefused(Reason reason, PublishOptions options) {
         return switch (reason) {
-            case CLOSED -> "This process is shutting down.";
+            case CLOSED -> "This instance is shutting down.";
             case NOT_JOINED ->
-                "This process has not begun to take part, or catches up with the others; waited " + options.waitAtMost()
-                        + ". Publish again later.";
+                "This instance has not joined yet, or is catching up with the other instances; waited " + options.waitAtMost() + ". Publish again later.";
             default ->
-                "Others have not handled what this process has published before; waited " + options.waitAtMost()
-                        + ". See /actuator/coordination for who is behind, and coordination.messages.window.";
+                "Other instances have not handled this instance's earlier messages; waited " + options.waitAtMost() + ". See /actuator/coordination for the instances that are behind, and" + " coordination.messages.window.";
         };
     }
 
@@ -123,8 +121,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
     public Subscription subscribe(Subscriber<?> subscriber) {
         SubscriberQueue queue = stepper.take(now -> {
             if (isStarted && subscriber.transfer() != null) {
-                throw new IllegalArgumentException("The subscriber \"" + subscriber.name()
-                        + "\" takes over the state of other instances, and has to subscribe before the start.");
+                throw new IllegalArgumentException("The subscriber \"" + subscriber.name() + "\" takes over the state of other instances, so it must subscribe before the" + " synchronizer starts.");
             }
             return queues.add(subscriber);
         });
@@ -136,12 +133,14 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         return stepper.take(now -> new StatusReader(broadcast, queues).read(isStarted, now));
     }
 
-    /** Whether each running process has handled all messages of this one. Stopped processes may lack some. */
+    /**
+     * Whether every running process has handled all of this process's messages. Stopped processes may be missing some.
+     */
     boolean isHandledByRunning() {
         return stepper.take(now -> broadcast.processes.isTrue(Guarantee.HANDLED, broadcast.processes.own.known()));
     }
 
-    // ---- start and end
+    // ---- lifecycle
 
     @Override
     public void start() {
@@ -182,7 +181,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
             observers.tell(MessageObserver::leftEarly);
         }
         stepper.act(now -> {
-            // With an inbox, this process wants the messages that it has not handled when it is back
+            // With an inbox, this instance needs its unhandled messages after a restart
             if (queues.inboxes().isEmpty()) {
                 broadcast.sayGoodbye();
             } else {
@@ -191,13 +190,13 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
             broadcast.leave();
             isStarted = false;
             queues.interruptAll();
-            publications.late(Alarm.NEVER).forEach(each -> fail(each, "will not be: this process is shutting down."));
+            publications.late(Alarm.NEVER).forEach(each -> fail(each, "will not be confirmed: this instance is shutting down."));
         });
         stepper.close();
     }
 
     private void giveUp(Publication kept) {
-        String why = "This process shuts down, and has not taken part since it started.";
+        String why = "This instance is shutting down, and has not joined since it started.";
         effects.onWorkersAfterwards(
                 () -> kept.confirmed.completeExceptionally(refusals.of(kept.topic, Reason.CLOSED, why, null)));
     }
@@ -235,7 +234,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
     private void changed(MemberChange change) {
         ProcessId unlinked = change.unlinked();
         ProcessId linked = change.linked();
-        // Its notice or goodbye may be lost, and releases 0.1 and 0.2 send no notice
+        // Its stop notice or goodbye may be lost, and releases 0.1 and 0.2 send no notice
         ProcessId stopped = change.stopped();
         stepper.act(now -> {
             if (isStarted && unlinked != null) {
@@ -250,7 +249,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         });
     }
 
-    /** Ends each step. Returns when the next one is due. */
+    /** Runs at the end of each step. Returns the time at which the next step is due. */
     private long settle(long now) {
         if (isStarted && effects.wakeAt <= now) {
             effects.wakeAt = Alarm.NEVER;
@@ -260,9 +259,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
             stepper.afterwards(() -> published(kept));
         }
         for (Publication late : publications.late(now)) {
-            String problem = "is published, but not confirmed in time by "
-                    + broadcast.processes.behind(late.id().number())
-                    + ". It still goes to them. If it happens often, their handlers are slow, or the time to confirm is short.";
+            String problem = "was published, but not confirmed in time by " + broadcast.processes.behind(late.id().number()) + ". It will still be sent to them. If this happens often, their handlers are slow or the" + " confirmation timeout is too short.";
             fail(late, problem);
         }
         queues.tick(now);

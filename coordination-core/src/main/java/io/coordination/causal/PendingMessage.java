@@ -6,10 +6,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message that leaves after a commit.
+ * A message that is sent after a commit.
  *
- * @param stage the caller has it
- * @param row the message in the outbox; null if it is not durable
+ * @param stage the stage returned to the caller
+ * @param row the message in the outbox, or null if it is not durable
  */
 record PendingMessage(
         String topic,
@@ -26,18 +26,20 @@ record PendingMessage(
         return new PendingMessage(topic, payload, options, stage, value);
     }
 
-    /** The same message with the id that it has in the outbox. */
+    /** Returns a copy with the id that the message has in the outbox. */
     PendingMessage claimed(MessageId id) {
         Row before = Objects.requireNonNull(row);
         Row claimed = new Row(before.key(), before.owner(), id, topic, payload);
         return new PendingMessage(topic, Envelope.durable(id, payload), options, stage, claimed);
     }
 
-    /** The failure of its stage if this process does not publish it. A durable message is not lost. */
+    /**
+     * Returns the failure for the stage if this process does not publish the message. A durable message is not lost.
+     */
     Throwable notPublished(Throwable failure) {
         MessageId id = row == null ? null : row.id();
         return id == null
                 ? failure
-                : new NotConfirmedException(id, "is in the outbox. Another instance or the next run sends it.");
+                : new NotConfirmedException(id, "is in the outbox. Another instance will send it, or this one after a restart.");
     }
 }

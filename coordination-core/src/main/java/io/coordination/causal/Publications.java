@@ -15,10 +15,10 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages of this process that wait for room, in their order, and those that others have not confirmed. Only in steps: after the
- * step, the synchronizer completes what is returned.
+ * This process's messages that are waiting for capacity, in order, and those that other processes have not yet
+ * confirmed. Call only within a step; the synchronizer completes the returned publications after the step.
  *
- * <p>A handler never waits here: there may be no room until handlers end.
+ * <p>A handler never waits here, because capacity may not become available until handlers finish.
  */
 final class Publications {
 
@@ -28,7 +28,7 @@ final class Publications {
     private final Map<Guarantee, Deque<Publication>> unconfirmed = new EnumMap<>(Guarantee.class);
     private long confirmBy = Alarm.NEVER;
 
-    /** The number of the last own message that gave others time to confirm it. */
+    /** The number of the last local message with a nonzero confirmation timeout. */
     private long lastAwaited;
 
     private int kept;
@@ -41,8 +41,8 @@ final class Publications {
     }
 
     /**
-     * Publishes at once if there is room. Otherwise {@link Publication#admitted} completes later, unless the message is
-     * {@linkplain Publication#isKept kept}.
+     * Publishes immediately if there is capacity. Otherwise, {@link Publication#admitted} completes later, unless the
+     * message is {@linkplain Publication#isKept deferred}.
      */
     Publication offer(String topic, Body payload, PublishOptions options, boolean isInHandler, long now) {
         Publication next = new Publication(
@@ -71,7 +71,10 @@ final class Publications {
         return next;
     }
 
-    /** Publishes waiting messages while there is room, and refuses late ones. Returns the published ones that were kept. */
+    /**
+     * Publishes waiting messages while there is capacity, and refuses those that have timed out. Returns the deferred
+     * messages that were published.
+     */
     List<Publication> admit(long now) {
         if (waiting.isEmpty()) {
             return List.of();
@@ -97,7 +100,7 @@ final class Publications {
         return begun;
     }
 
-    /** The caller waits no more. Returns whether the message was not published. */
+    /** Called when the caller stops waiting. Returns true if the message has not been published. */
     boolean withdraw(Publication caller) {
         return waiting.remove(caller);
     }
@@ -121,7 +124,7 @@ final class Publications {
         return unconfirmed.computeIfAbsent(guarantee, any -> new ArrayDeque<>());
     }
 
-    /** Returns the publications that are confirmed, now that the guarantee is true of all messages up to a number. */
+    /** Returns the publications that are confirmed now that the guarantee is satisfied up to the given number. */
     List<Publication> confirmed(Guarantee guarantee, long number) {
         Deque<Publication> open = unconfirmed(guarantee);
         if (open.isEmpty() || open.element().id().number() > number) {
@@ -134,7 +137,7 @@ final class Publications {
         return confirmed;
     }
 
-    /** Returns the publications that were not confirmed in time; all for {@link Alarm#NEVER}. */
+    /** Returns the publications that were not confirmed in time, or all of them for {@link Alarm#NEVER}. */
     List<Publication> late(long now) {
         if (confirmBy > now) {
             return List.of();
@@ -149,12 +152,15 @@ final class Publications {
         return late;
     }
 
-    /** Whether others lack an own message that gave them time to confirm it. */
+    /** Whether a local message with a nonzero confirmation timeout has not yet been delivered to all processes. */
     boolean awaitsDelivery() {
         return broadcast.processes.deliveredByAll(broadcast.processes.own) < lastAwaited;
     }
 
-    /** Completes when all own messages were delivered to everybody; null if they were. */
+    /**
+     * Returns a future that completes when all local messages have been delivered to all processes, or null if they
+     * already have.
+     */
     @Nullable
     CompletableFuture<MessageId> lastDelivered() {
         KnownProcesses processes = broadcast.processes;
@@ -168,7 +174,7 @@ final class Publications {
         return all.confirmed;
     }
 
-    /** Refuses everything from now on. Returns the messages that were kept. */
+    /** Refuses all waiting and future messages. Returns the deferred messages. */
     List<Publication> close() {
         isClosed = true;
         List<Publication> never = waiting.stream().filter(each -> each.isKept).toList();
@@ -189,26 +195,26 @@ final class Publications {
         return broadcast.mayPublish() ? Reason.NO_ROOM : Reason.NOT_JOINED;
     }
 
-    /** A message that is to be published, or was and is not confirmed. */
+    /** A message that is waiting to be published or confirmed. */
     static final class Publication {
 
         final String topic;
         final Body payload;
 
-        /** Completes when it is published or refused; null if the caller does not wait for that. */
+        /** Completes when the message is published or refused. Null if the caller is not waiting. */
         @Nullable
         CompletableFuture<@Nullable Void> admitted;
 
-        /** Completes when the guarantee is true. */
+        /** Completes when the guarantee is satisfied. */
         final CompletableFuture<MessageId> confirmed = new CompletableFuture<>();
 
-        /** Whether the guarantee was true at once. */
+        /** Whether the guarantee was satisfied immediately. */
         boolean isConfirmed;
 
-        /** Whether the caller does not wait, and the message is published as soon as this process takes part. */
+        /** Whether the message is published without the caller waiting, as soon as this process has joined. */
         boolean isKept;
 
-        /** Null unless it is refused. */
+        /** Null unless the message was refused. */
         @Nullable
         Reason refused;
 
@@ -216,7 +222,7 @@ final class Publications {
 
         private final PublishOptions options;
 
-        /** It fails if it is not published, or then not confirmed, at this time. */
+        /** The deadline for publishing the message and, once it is published, for confirming it. */
         private long until;
 
         Publication(String topic, Body payload, PublishOptions options, long until) {
@@ -226,7 +232,7 @@ final class Publications {
             this.until = until;
         }
 
-        /** Only after it was published. */
+        /** Call only after the message has been published. */
         MessageId id() {
             return Objects.requireNonNull(id);
         }

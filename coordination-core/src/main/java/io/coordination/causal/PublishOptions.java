@@ -4,11 +4,12 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * How a message is published.
+ * Options for publishing a message.
  *
- * @param guarantee is true when publishing completes
- * @param waitAtMost how long the caller waits if others are behind; zero to be refused at once
- * @param confirmWithin how long others may take to confirm the guarantee; the message is still sent afterwards. With zero, a closing instance waits only 250 ms for its delivery
+ * @param guarantee the guarantee that holds when publishing completes
+ * @param waitAtMost how long the caller waits if other instances are behind; zero to be refused immediately
+ * @param confirmWithin how long other instances may take to confirm the guarantee; the message is still sent after
+ *     that. If zero, an instance that is shutting down waits only 250 ms for delivery
  */
 public record PublishOptions(Guarantee guarantee, Duration waitAtMost, Duration confirmWithin) {
 
@@ -21,7 +22,7 @@ public record PublishOptions(Guarantee guarantee, Duration waitAtMost, Duration 
         requireNotNegative(confirmWithin, "confirmWithin");
     }
 
-    /** {@return the defaults: accepted, 5 s for room, 30 s to confirm} */
+    /** {@return the defaults: {@link Guarantee#ACCEPTED}, 5 s to wait for capacity, and 30 s for confirmation} */
     public static PublishOptions defaults() {
         return DEFAULTS;
     }
@@ -40,7 +41,7 @@ public record PublishOptions(Guarantee guarantee, Duration waitAtMost, Duration 
 
     private static void requireNotNegative(Duration value, String name) {
         if (Objects.requireNonNull(value, name).isNegative()) {
-            throw new IllegalArgumentException(name + " is not negative, but was " + value + ".");
+            throw new IllegalArgumentException(name + " must not be negative, but was " + value + ".");
         }
     }
 }

@@ -1,12 +1,12 @@
 package io.coordination.causal;
 
-/** Limits how many own messages others have not handled. */
+/** Limits the number of this process's messages that other processes have not yet handled. */
 final class PublishWindow {
 
     private final KnownProcesses processes;
     private final MessageSettings settings;
 
-    /** The size of the message for which there was no room last; 0 if there has been room since. */
+    /** The size of the last message that did not fit, or 0 if a message has fit since. */
     private int wantedBytes;
 
     PublishWindow(KnownProcesses processes, MessageSettings settings) {
@@ -20,7 +20,7 @@ final class PublishWindow {
         return isOpen;
     }
 
-    /** Whether there is still no room for the message that had none last. */
+    /** Whether the last message that did not fit still does not fit. */
     boolean isFull(long now) {
         return !isOpen(wantedBytes, now);
     }
@@ -33,8 +33,8 @@ final class PublishWindow {
     }
 
     /**
-     * Handlers have more room. They never wait for it, as the processes that are to make room may wait for them. No other caller
-     * publishes while messages {@linkplain #isCrowded pile up}.
+     * Handlers get extra capacity. They never wait for it, because the processes that would free capacity may be
+     * waiting for them. No other caller publishes while the window is {@linkplain #isCrowded congested}.
      */
     boolean hasRoomForHandler(int bytes) {
         SenderLog own = processes.own;
@@ -42,14 +42,17 @@ final class PublishWindow {
                 && own.bytes() + bytes <= MessageSettings.RESERVE * settings.unhandledBytes();
     }
 
-    /** Whether the kept messages of a sender take nearly all of its room. */
+    /** Whether the retained messages of a sender use nearly all of its capacity. */
     boolean keepsTooMuch() {
         long limit = settings.unhandledBytes();
         long nearlyAll = limit - Math.min(MessageSettings.LARGEST_PAYLOAD, limit / 2);
         return isCrowded() || processes.logs.values().stream().anyMatch(log -> log.bytes() > nearlyAll);
     }
 
-    /** Whether messages of a sender pile up: its handlers publish more than others handle, or a process stands still. */
+    /**
+     * Whether a sender's messages are accumulating, because its handlers publish faster than other processes handle
+     * them or because a process has stalled.
+     */
     boolean isCrowded() {
         for (SenderLog log : processes.logs.values()) {
             if (log.known() - log.forgotten() > MessageSettings.RESERVE / 2 * (long) settings.window()) {

@@ -1,11 +1,16 @@
 package io.coordination.causal;
 
-/** When the messages of a topic leave. */
+/** Determines when the messages of a topic are sent. */
 public enum Publishing {
-    /** At once, whatever becomes of the transaction of the caller. */
+    /** Immediately, regardless of the outcome of the caller's transaction. */
     NOW,
-    /** After the commit of the caller's transaction, and not after its rollback. Without a transaction at once. */
+    /**
+     * After the caller's transaction commits, and not at all if it rolls back. Immediately if there is no transaction.
+     */
     AFTER_COMMIT,
-    /** As {@link #AFTER_COMMIT}, and also if this process ends in between: the transaction writes the message into an {@link Outbox}. */
+    /**
+     * Like {@link #AFTER_COMMIT}, but the message is sent even if this process exits right after the commit: the
+     * transaction writes it to an {@link Outbox}.
+     */
     DURABLE
 }

@@ -3,13 +3,14 @@ package io.coordination.causal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message as a subscriber is given it.
+ * A message as delivered to a subscriber.
  *
- * @param clock counts this message and all that its publisher knew of, by process. Messages from before this process took part may
- *     be missing. After this process has skipped messages of the publisher, it also counts those that they may have depended on
- * @param attempt 1 for the first call of the handler, and one more after each failure
- * @param toPrevious {@link ClockOrder#AFTER} if this message happened after the previous one of the same subscriber,
- *     {@link ClockOrder#CONCURRENT} if not; null for the first one
+ * @param clock the vector clock, which counts this message and all messages known to its publisher, per process.
+ *     Messages from before this process joined may be missing. If this process has skipped messages from the publisher,
+ *     the clock also counts the messages that those may have depended on
+ * @param attempt 1 for the first call of the handler, incremented after each failure
+ * @param toPrevious {@link ClockOrder#AFTER} if this message happened after the subscriber's previous message,
+ *     {@link ClockOrder#CONCURRENT} if not, or null for the first message
  */
 public record ReceivedMessage<T>(
         String topic,
@@ -20,10 +21,10 @@ public record ReceivedMessage<T>(
         @Nullable ClockOrder toPrevious) {
 
     /**
-     * Compares this message with another one that this process was given. If the sender of the earlier one has left for good, the
-     * answer may be {@link ClockOrder#CONCURRENT}.
+     * Compares this message with another message delivered to this process. If the sender of the earlier message has
+     * left permanently, the result may be {@link ClockOrder#CONCURRENT}.
      *
-     * @return {@link ClockOrder#BEFORE} if this message happened before the other one
+     * @return {@link ClockOrder#BEFORE} if this message happened before the other message
      */
     public ClockOrder order(ReceivedMessage<?> other) {
         if (id.equals(other.id)) {

@@ -2,10 +2,10 @@ package io.coordination.causal;
 
 import java.util.List;
 
-/** The result of giving a message to a {@link VectorClockManager}. */
+/** The result of passing a message to a {@link VectorClockManager}. */
 public sealed interface Reception<M> {
 
-    /** The message may be handled, and so may others that waited for it. The list is in causal order. */
+    /** The message can be handled, along with any messages that were waiting for it. The list is in causal order. */
     record Deliverable<M>(List<M> messages) implements Reception<M> {
 
         public Deliverable {
@@ -13,21 +13,21 @@ public sealed interface Reception<M> {
         }
     }
 
-    /** The message is held back until this one of another member, which happened before it, may be handled. */
+    /** The message is held back until the given causally earlier message from another member can be handled. */
     record Buffered<M>(String member, long number) implements Reception<M> {}
 
-    /** The message came before. */
+    /** The message was already received. */
     record Duplicate<M>() implements Reception<M> {}
 
-    /** The message was not taken, and may be handed over again. */
+    /** The message was not accepted, and may be passed in again. */
     record Refused<M>(Why why) implements Reception<M> {}
 
     enum Why {
         /** Too many messages are held back. */
         NO_ROOM,
-        /** Its sender is unknown or has left, or its stamp names a member that was never known. */
+        /** The sender is unknown or has left, or the stamp names a member that was never known. */
         UNKNOWN_MEMBER,
-        /** Its stamp does not count the message itself, or counts messages that this member has not sent. */
+        /** The stamp does not count the message itself, or counts messages that this member has not sent. */
         IMPOSSIBLE
     }
 }

@@ -4,7 +4,7 @@ import io.coordination.causal.MessageRefusedException.Reason;
 import io.coordination.runtime.Observers;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the exceptions for messages that are not published, and tells observers. */
+/** Creates the exceptions for refused messages and notifies observers. */
 record Refusals(Observers<MessageObserver> observers) {
 
     MessageRefusedException of(String topic, Reason reason, String why, @Nullable Throwable cause) {

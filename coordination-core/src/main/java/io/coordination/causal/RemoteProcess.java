@@ -14,62 +14,67 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Another process that is linked to this one, or was lately, and what its last digest says. */
+/** Another process that is or was recently linked to this one, and the contents of its last digest. */
 final class RemoteProcess {
 
-    /** A process that has something to do sends two to four digests in this time. */
+    /** A process with pending work sends two to four digests within this time. */
     static final long SILENCE = 1_000_000_000;
 
     final ProcessId process;
     boolean linked;
     long unlinkedAt;
 
-    /** Whether messages are kept until it has handled them. */
+    /** Whether messages are retained until this remote process has handled them. */
     boolean waitedFor = true;
 
-    /** Whether it has stopped normally. Messages are kept for the next process of its node, but no publisher waits for it. */
+    /**
+     * Whether the process stopped normally. Messages are retained for the next process with its node id, but publishers
+     * do not wait for it.
+     */
     boolean isStopped;
 
     /** See {@link StopNotice.HandledByRunning}. */
     long handledByRunning;
 
-    /** Null until a digest says it. */
+    /** Null until reported by a digest. */
     @Nullable
     Phase phase;
 
     long heardAt;
     long lastProgressAt;
 
-    /** Since when it has not handled all messages; {@link Alarm#NEVER} if it has. */
+    /** The time since which the process has had unhandled messages, or {@link Alarm#NEVER} if it has none. */
     long behindSince = Alarm.NEVER;
 
-    /** Own messages up to this one were sent to it, or need not be. */
+    /** Local messages up to this number have been sent to the process, or do not need to be. */
     long pushed;
 
     boolean isPushing;
 
-    /** The link had no room: nothing is sent before this time. */
+    /** Set when the link was full. Nothing is sent before this time. */
     long pushAgainAt = Alarm.NEVER;
 
     long digestAt = Alarm.NEVER;
 
-    /** The pause after the next digest if nothing changes. */
+    /** The delay after the next digest if nothing changes. */
     long digestPause;
 
-    /** Processes that are over, and that its digests still contain. It is told so until they no longer do. */
+    /**
+     * Departed processes that its digests still contain. The departures are reported to it until its digests drop them.
+     */
     final SortedSet<ProcessId> over = new TreeSet<>();
 
-    /** It has answered that it no longer keeps the messages of these senders up to these numbers. */
+    /** The numbers, per sender, up to which the process has reported that it no longer retains messages. */
     final Map<ProcessId, Long> forgotten = new HashMap<>();
 
-    /** Whether its last digest lacks a link that the one before had. */
+    /** Whether its last digest lacks a link that the previous digest had. */
     boolean hasLostLink;
 
     private long lastDigest;
     private final Progress nothing;
     private Map<ProcessId, Progress> progress = Map.of();
 
-    /** The cut that it was given, until it says that it takes part. */
+    /** The cut that was sent to the process, until it reports that it has joined. */
     private @Nullable Map<ProcessId, Progress> begin;
 
     RemoteProcess(ProcessId process, long now) {
@@ -80,17 +85,19 @@ final class RemoteProcess {
         this.heardAt = now;
     }
 
-    /** Whether it handles what is published now. */
+    /** Whether the process is currently handling published messages. */
     boolean isAwake(long now) {
         return linked && isJoined() && !isStill(now);
     }
 
-    /** Whether it has something to do, and sends no digests. */
+    /** Whether the process has pending work but sends no digests. */
     boolean isStill(long now) {
         return behindSince != Alarm.NEVER && now - Math.max(heardAt, behindSince) >= SILENCE;
     }
 
-    /** Whether messages are kept for it now. One that has not begun needs none yet. */
+    /**
+     * Whether messages are currently retained for the process. A process that has not started to join needs none yet.
+     */
     boolean counts() {
         return waitedFor && (begin != null || phase == null || phase == Phase.JOINED);
     }
@@ -100,7 +107,10 @@ final class RemoteProcess {
         return counts() && !isStopped;
     }
 
-    /** The messages of this process up to this one were handled by it, and by the running processes for which it speaks. */
+    /**
+     * Returns the number up to which local messages were handled by the process and by the running processes that it
+     * reports for.
+     */
     long confirmed(ProcessId self) {
         return Math.max(progress(self).handledAround(), handledByRunning);
     }
@@ -119,7 +129,10 @@ final class RemoteProcess {
         return digest.number() <= lastDigest;
     }
 
-    /** Returns the senders of whose messages it has delivered or handled more. */
+    /**
+     * Applies a digest. Returns the entries of the senders for which the process has delivered or handled more
+     * messages.
+     */
     List<Progress> heard(Digest digest, ProcessId self, long now) {
         List<Progress> further = new ArrayList<>();
         boolean hasProgress = phase != digest.phase();
@@ -148,7 +161,7 @@ final class RemoteProcess {
         return further;
     }
 
-    /** Whether it may have the message after this one. */
+    /** Whether the process may have the message that follows the given number. */
     boolean mayHaveAfter(ProcessId sender, long number) {
         return linked
                 && forgotten.getOrDefault(sender, 0L) <= number
@@ -160,13 +173,13 @@ final class RemoteProcess {
         return begin != null || progress.containsKey(sender);
     }
 
-    /** Whether this process is not over for it. */
+    /** Whether the process still considers {@code other} present rather than departed. */
     boolean waitsFor(ProcessId other) {
         Progress its = progress.get(other);
         return its != null && its.presence() != Presence.OVER;
     }
 
-    /** Whether it gets the messages of this sender only by way of others. */
+    /** Whether the process receives this sender's messages only through relays. */
     boolean lacksLinkTo(ProcessId sender) {
         return linked && isJoined() && !process.equals(sender) && !isLinkedTo(sender);
     }
@@ -176,7 +189,7 @@ final class RemoteProcess {
         return its != null && its.isLinked();
     }
 
-    /** How far it is with the messages of a sender. */
+    /** Returns the progress of the process with a sender's messages. */
     Progress progress(ProcessId sender) {
         Progress its = begin != null ? begin.get(sender) : progress.get(sender);
         return its != null ? its : nothing;

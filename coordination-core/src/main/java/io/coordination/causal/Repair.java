@@ -9,17 +9,20 @@ import io.coordination.time.Alarm;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Asks for missing messages, first their sender, then others that have them. Answers such requests. */
+/**
+ * Requests missing messages, first from their sender and then from other processes that have them. Also responds to
+ * such requests.
+ */
 record Repair(KnownProcesses processes, MessageSettings settings, Outlet outlet) {
 
-    /** Messages on their way are not asked for. */
+    /** Avoids requesting messages that are still in flight. */
     private static final long FIRST_PAUSE = 10_000_000;
 
     private static final long LONGEST_PAUSE = 1_000_000_000;
     private static final int MOST_DOUBLINGS = 7;
     private static final int MOST_MESSAGES = 256;
 
-    /** Checks whether a message is missing. {@code hasCome} says that one has come. */
+    /** Checks whether a message is missing. {@code hasReceived} indicates that a message has just arrived. */
     void look(SenderLog log, boolean hasCome, long now) {
         if (log == processes.own) {
             return;
@@ -66,7 +69,7 @@ record Repair(KnownProcesses processes, MessageSettings settings, Outlet outlet)
             }
         }
         if (sources.isEmpty()) {
-            // The sender may be over for processes that have the message, and missing in their digests
+            // Processes that have the message may consider the sender departed and omit it from their digests
             processes.remotes.values().stream()
                     .filter(remote -> remote.linked && remote.isJoined())
                     .forEach(remote -> sources.add(remote.process));
@@ -74,7 +77,10 @@ record Repair(KnownProcesses processes, MessageSettings settings, Outlet outlet)
         return sources;
     }
 
-    /** Another process no longer keeps the missing messages. Returns true if no process does; otherwise the next one is asked. */
+    /**
+     * Called when another process no longer retains the missing messages. Returns true if no process retains them;
+     * otherwise, they are requested from the next process.
+     */
     boolean isLost(SenderLog log, RemoteProcess from, long last, long now) {
         from.forgotten.merge(log.sender, last, Math::max);
         if (processes.remotes.values().stream().noneMatch(each -> each.mayHaveAfter(log.sender, log.delivered()))) {

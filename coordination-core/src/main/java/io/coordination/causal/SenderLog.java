@@ -9,44 +9,50 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages of one sender, and how far this process is with them. Each count is the number of the last such message. Always
- * {@code forgotten <= handled <= delivered <= known}.
+ * The messages of one sender and this process's progress with them. Each counter holds the number of the last message
+ * in that state. Invariant: {@code forgotten <= handled <= delivered <= known}.
  */
 final class SenderLog {
 
     final ProcessId sender;
 
-    /** The sender in vector clocks. */
+    /** The sender's name in vector clocks. */
     final String name;
 
-    /** When missing messages are asked for, and how often that was done in vain. */
+    /** The time of the next request for missing messages, and the number of unsuccessful requests so far. */
     long askAt = Alarm.NEVER;
 
     int asked;
 
-    /** Since when no linked process has a link to the sender; {@link Alarm#NEVER} if one has. */
+    /**
+     * The time since which no linked process has had a link to the sender, or {@link Alarm#NEVER} if one has a link.
+     */
     long goneSince = Alarm.NEVER;
 
-    /** Whether the sender has said that it leaves. Digests of others may still name it as linked. */
+    /**
+     * Whether the sender has announced that it is leaving. The digests of other processes may still list it as linked.
+     */
     boolean hasSaidGoodbye;
 
-    /** Since when the next message, or one before it, is missing. */
+    /** The time since which the next message, or one that it depends on, has been missing. */
     long stuckSince = Alarm.NEVER;
 
-    /** The last message for which the sender waits for a confirmation. */
+    /** The last message for which the sender awaits a confirmation. */
     long urgent;
 
-    /** How many messages were handled since the last digest to all. */
+    /** The number of messages handled since the last digest was sent to all processes. */
     int untold;
 
-    /** The process that had handled the fewest messages at the last look. */
+    /** The process that had handled the fewest messages at the last check. */
     @Nullable
     RemoteProcess slowest;
 
-    /** See {@link KnownProcesses#reachesAll}: the count of changes when it was last true. */
+    /** The number of link changes at the time {@link KnownProcesses#reachesAll} last returned true. */
     long reachedAllAt = -1;
 
-    /** The sender at the last look. It is not waited for if it has left since. */
+    /**
+     * The cached result of the last lookup of the sender. If the sender has left since, it is marked as not waited for.
+     */
     @Nullable
     RemoteProcess remote;
 
@@ -65,12 +71,12 @@ final class SenderLog {
         this.name = sender.toString();
     }
 
-    /** Handled by everybody, and not kept. */
+    /** The last message that all processes have handled and that is no longer retained. */
     long forgotten() {
         return forgotten;
     }
 
-    /** Not kept. */
+    /** The last message that is no longer retained. */
     long gone() {
         return Math.max(forgotten, trimmed);
     }
@@ -83,12 +89,12 @@ final class SenderLog {
         return delivered;
     }
 
-    /** Published, as far as this process knows. */
+    /** The last message known to have been published. */
     long known() {
         return known;
     }
 
-    /** The clock of the message that was delivered last. */
+    /** The clock of the last delivered message. */
     VectorClock clock() {
         return clock;
     }
@@ -101,7 +107,7 @@ final class SenderLog {
         return unhandledBytes;
     }
 
-    /** Messages that have come and were not delivered. */
+    /** Returns the messages that were received but not yet delivered. */
     List<Published> early() {
         return messages.all(number -> number > delivered);
     }
@@ -115,7 +121,7 @@ final class SenderLog {
         return messages.get(number);
     }
 
-    /** The message to be delivered next; null if it has not come. */
+    /** Returns the next message to deliver, or null if it has not arrived. */
     @Nullable
     Published next() {
         return messages.get(delivered + 1);
@@ -165,7 +171,10 @@ final class SenderLog {
         }
     }
 
-    /** Removes the oldest handled messages until so many bytes are left. Their sender keeps them until everybody has handled them. */
+    /**
+     * Removes the oldest handled messages until at most the given number of bytes remain. Their sender retains them
+     * until all processes have handled them.
+     */
     void trim(long most) {
         trimmed = gone();
         while (bytes > most && trimmed < handled) {
@@ -173,7 +182,7 @@ final class SenderLog {
         }
     }
 
-    /** Messages up to this one are not delivered any more. */
+    /** Skips all messages up to the given number. */
     void beginAfter(long number) {
         learn(number);
         drop(messages.all(each -> each <= number));
@@ -182,7 +191,7 @@ final class SenderLog {
         delivered = Math.max(delivered, number);
     }
 
-    /** The next message is lost: later ones are dropped too. */
+    /** Drops all undelivered messages, because the next message is lost. */
     void dropEarly() {
         drop(early());
         known = delivered;
@@ -204,7 +213,7 @@ final class SenderLog {
         }
     }
 
-    /** The messages from the next one up to {@code last} that have not come. */
+    /** Returns the ranges of messages up to {@code last} that have not arrived. */
     List<Range> missing(long last, int mostRanges, int mostMessages) {
         List<Range> ranges = new ArrayList<>();
         int left = mostMessages;

@@ -1,8 +1,8 @@
 package io.coordination.causal;
 
 /**
- * Forgets messages that everybody has handled, and confirms own ones. A message is forgotten only together with all that happened
- * before it, so that other processes can begin there.
+ * Discards messages that all processes have handled, and confirms this process's messages. A message is discarded only
+ * together with all its causal predecessors, so that other processes can start from that point.
  */
 final class Stability {
 
@@ -19,7 +19,7 @@ final class Stability {
         this.outlet = outlet;
     }
 
-    /** Others have handled more, or are not waited for any more. */
+    /** Called when other processes have handled more messages or are no longer waited for. */
     void updateAll() {
         mayForget = processes.allSpeakOfAll();
         processes.logs.values().forEach(this::update);
@@ -30,7 +30,7 @@ final class Stability {
         processes.logs.values().forEach(this::update);
     }
 
-    /** The first message of a sender was delivered. */
+    /** Called when the first message of a sender has been delivered. */
     void hasNewSender() {
         mayForget = mayForget && processes.allSpeakOfAll();
     }

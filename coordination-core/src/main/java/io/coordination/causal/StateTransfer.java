@@ -1,24 +1,25 @@
 package io.coordination.causal;
 
 /**
- * Hands the state of a subscriber to the same subscriber of a process that starts late, or was away for too long.
+ * Transfers a subscriber's state to the same subscriber in a process that starts late or was unreachable for too long.
  *
- * @param <S> the type of the state, which the codec can write
+ * @param <S> the type of the state, which the codec must be able to serialize
  */
 public interface StateTransfer<S> {
 
     /**
-     * Returns the state after all messages that were handled. No handler runs meanwhile. Should not wait for anything.
+     * Returns the state after all handled messages. No handler runs during this call, which should not block.
      *
-     * @throws Exception is logged, and the other process begins without the state
+     * @throws Exception if the snapshot fails; the exception is logged, and the other process starts without the state
      */
     S snapshot() throws Exception;
 
     /**
-     * Takes over the {@link #snapshot} of another process, before any message that is not part of it. No handler runs meanwhile. If
-     * both processes went on while they were cut off from each other, the state here is to be merged with the other one.
+     * Restores the {@link #snapshot} of another process, before any message that the snapshot does not include. No
+     * handler runs during this call. If both processes kept running while they were partitioned, the local state should
+     * be merged with the snapshot.
      *
-     * @throws Exception is logged, and this process goes on without the state
+     * @throws Exception if restoring fails; the exception is logged, and this process continues without the state
      */
     void restore(S state) throws Exception;
 }

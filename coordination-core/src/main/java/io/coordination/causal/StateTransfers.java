@@ -10,12 +10,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Hands the state of subscribers to processes that begin, and restores it there. Only in steps. */
+/** Transfers subscriber state to joining processes, and restores it there. Call only within a step. */
 record StateTransfers(ProcessId self, Payloads payloads) {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.causal");
 
-    /** Takes a snapshot of each subscriber after all messages that it was given so far. */
+    /** Takes a snapshot of each subscriber after all messages delivered to it so far. */
     void take(List<SubscriberQueue> queues, Cut cut, Consumer<byte[]> taken) {
         Map<String, byte[]> snapshots = new ConcurrentHashMap<>();
         AtomicInteger missing = new AtomicInteger(queues.size());
@@ -34,8 +34,7 @@ record StateTransfers(ProcessId self, Payloads payloads) {
             return SyncWriter.write(self, cut);
         } catch (IllegalArgumentException tooLarge) {
             log.error(
-                    "The state of the subscribers {} has more than {} bytes. Processes that start begin without it. Hand over"
-                            + " less, such as the place where the state can be read.",
+                    "The state of the subscribers {} has more than {} bytes." + " Starting instances will not receive it. Transfer less data, such as a reference" + " to where the state can be read.",
                     cut.snapshots().keySet(),
                     SyncMessage.LARGEST_CUT);
             return SyncWriter.write(self, cut.with(Map.of()));
@@ -50,13 +49,13 @@ record StateTransfers(ProcessId self, Payloads payloads) {
             }
         } catch (Throwable failure) {
             log.error(
-                    "The subscriber {} has failed to take a snapshot. A process that starts begins without its state.",
+                    "The subscriber {} failed to take a snapshot." + " The starting instance will not receive its state.",
                     subscriber.name(),
                     failure);
         }
     }
 
-    /** Restores the state of each subscriber before all messages that come from now on. */
+    /** Restores the state of each subscriber before any subsequent message. */
     void takeOver(List<SubscriberQueue> queues, Map<String, byte[]> snapshots, Map<ProcessId, Long> included) {
         for (SubscriberQueue queue : queues) {
             byte[] snapshot = snapshots.get(queue.subscriber.name());
@@ -70,13 +69,13 @@ record StateTransfers(ProcessId self, Payloads payloads) {
     private <S> void restore(Subscriber<?> subscriber, @Nullable StateTransfer<S> transfer, byte[] snapshot) {
         try {
             if (transfer != null && subscriber.stateType() != null) {
-                @SuppressWarnings("unchecked") // The codec returns what the subscriber has declared
+                @SuppressWarnings("unchecked") // The codec returns the type that the subscriber declared
                 S state = (S) payloads.read(snapshot, subscriber.stateType());
                 transfer.restore(state);
             }
         } catch (Throwable failure) {
             log.error(
-                    "The subscriber {} has failed to restore the state of another process, and goes on without it.",
+                    "The subscriber {} failed to restore the state of another instance, and continues" + " without it.",
                     subscriber.name(),
                     failure);
         }

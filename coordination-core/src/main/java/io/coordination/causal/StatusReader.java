@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Collects the {@link MessagesStatus} of this process. Only in a step. */
+/**
+ * Collects the {@link MessagesStatus} of this process. Call only within a step, while holding the synchronizer's lock.
+ */
 record StatusReader(Broadcast broadcast, SubscriberQueues queues) {
 
     MessagesStatus read(boolean isStarted, long now) {

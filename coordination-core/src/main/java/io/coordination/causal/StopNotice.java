@@ -7,14 +7,15 @@ import io.coordination.channel.WireReader;
 import io.coordination.channel.WireWriter;
 
 /**
- * A message about processes that have stopped normally, and for which messages are still kept. It may be lost, doubled and
- * reordered. It has its own destination, because releases 0.1 and 0.2 warn of a {@link SyncMessage} of an unknown kind.
+ * A message about processes that stopped normally and for which messages are still retained. It may be lost, duplicated
+ * or reordered. It has its own destination, because releases 0.1 and 0.2 log a warning for a {@link SyncMessage} of an
+ * unknown kind.
  */
 sealed interface StopNotice {
 
     Destination DESTINATION = new Destination("message-stops");
 
-    // The kinds continue those of SyncWriter
+    // These kinds continue the numbering in SyncWriter
     int STOPPED = 6;
     int HANDLED_BY_RUNNING = 7;
 
@@ -31,7 +32,7 @@ sealed interface StopNotice {
         return notice;
     }
 
-    /** The sender stops. The next process of its node wants the messages that it has not handled. */
+    /** The sender is stopping. The next process with its node id needs the messages that it has not handled. */
     record Stopped() implements StopNotice {
 
         @Override
@@ -43,11 +44,12 @@ sealed interface StopNotice {
     }
 
     /**
-     * Follows a digest whose {@code handledAround} a stopped process holds back. It confirms messages, but does not allow the
-     * receiver to forget them.
+     * Follows a digest whose {@code handledAround} is held back by a stopped process. It confirms messages, but does
+     * not allow the receiver to discard them.
      *
      * @param to the incarnation of the receiver
-     * @param number the sender, and the running processes for which it speaks, have handled the receiver's messages up to this one
+     * @param number the number up to which the sender, and the running processes that it reports for, have handled the
+     *     receiver's messages
      */
     record HandledByRunning(long to, long number) implements StopNotice {
 

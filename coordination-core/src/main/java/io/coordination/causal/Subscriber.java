@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The handler of a topic, with its name and options.
  *
- * @param name unique in the process; appears in logs, meters and the inbox
- * @param stateType the type of the state for {@code transfer}; null if there is none
- * @param transfer hands the state to processes that start late; null if there is none
+ * @param name the name used in logs, meters and the inbox; must be unique within the process
+ * @param stateType the type of the state for {@code transfer}, or null if there is none
+ * @param transfer transfers the state to processes that start late, or null if there is no state
  */
 public record Subscriber<T>(
         String name,
@@ -28,7 +28,7 @@ public record Subscriber<T>(
         Objects.requireNonNull(options, "options");
     }
 
-    /** {@return a subscriber with the name of its topic, and without state} */
+    /** {@return a stateless subscriber named after its topic} */
     public static <T> Subscriber<T> of(String topic, Class<T> type, MessageHandler<T> handler) {
         return new Subscriber<>(topic, topic, type, handler, SubscriberOptions.defaults(), null, null);
     }
@@ -41,7 +41,7 @@ public record Subscriber<T>(
         return new Subscriber<>(name, topic, type, handler, value, stateType, transfer);
     }
 
-    /** {@return a copy that hands over its state, which is read as this type} */
+    /** {@return a copy that transfers its state, which is read as the given type} */
     public <S> Subscriber<T> withTransfer(Class<S> newStateType, StateTransfer<S> value) {
         return new Subscriber<>(name, topic, type, handler, options, newStateType, value);
     }

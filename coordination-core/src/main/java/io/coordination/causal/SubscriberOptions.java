@@ -5,14 +5,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a subscriber is given its messages.
+ * Options for delivering messages to a subscriber.
  *
- * @param concurrency how many messages it handles at once, of those that do not depend on each other; 1 for one after another
- * @param attempts how often a message is given to a handler that fails, before it becomes a dead letter
- * @param firstBackoff the pause after the first failure; doubles up to {@code longestBackoff}
- * @param longestBackoff the longest pause
- * @param timeout how long a call may take before it is interrupted; messages that depend on it wait until it returns
- * @param inbox records across restarts which messages it has handled; null to do so in memory
+ * @param concurrency the maximum number of independent messages that are handled concurrently; 1 for sequential
+ *     handling
+ * @param attempts the maximum number of delivery attempts before a message becomes a dead letter
+ * @param firstBackoff the delay after the first failure, which doubles up to {@code longestBackoff}
+ * @param longestBackoff the maximum delay
+ * @param timeout how long a call may run before it is interrupted; dependent messages wait until it returns
+ * @param inbox records the handled messages across restarts, or null to track them in memory
  */
 public record SubscriberOptions(
         int concurrency,
@@ -22,7 +23,7 @@ public record SubscriberOptions(
         Duration timeout,
         @Nullable Inbox inbox) {
 
-    /** The highest {@link #concurrency}. */
+    /** The maximum {@link #concurrency}. */
     public static final int MOST_AT_ONCE = 1_024;
 
     private static final int MAXIMUM_DOUBLINGS = 20;
@@ -33,17 +34,20 @@ public record SubscriberOptions(
     public SubscriberOptions {
         if (concurrency < 1 || concurrency > MOST_AT_ONCE) {
             throw new IllegalArgumentException(
-                    "concurrency is from 1 to " + MOST_AT_ONCE + ", but was " + concurrency + ".");
+                    "concurrency must be from 1 to " + MOST_AT_ONCE + ", but was " + concurrency + ".");
         }
         if (attempts < 1) {
-            throw new IllegalArgumentException("attempts is at least 1, but was " + attempts + ".");
+            throw new IllegalArgumentException("attempts must be at least 1, but was " + attempts + ".");
         }
         requirePositive(firstBackoff, "firstBackoff");
         requirePositive(longestBackoff, "longestBackoff");
         requirePositive(timeout, "timeout");
     }
 
-    /** {@return the defaults: one at a time, 5 attempts with pauses from 100 ms to 10 s, each of at most 30 s, kept in memory} */
+    /**
+     * {@return the defaults: sequential handling, 5 attempts of at most 30 s each, delays from 100 ms to 10 s, and no
+     * inbox}
+     */
     public static SubscriberOptions defaults() {
         return DEFAULTS;
     }
@@ -68,7 +72,7 @@ public record SubscriberOptions(
         return new SubscriberOptions(concurrency, attempts, firstBackoff, longestBackoff, timeout, value);
     }
 
-    /** {@return the pause before the next attempt} The number of failures is at least 1. */
+    /** {@return the delay before the next attempt} The number of failures must be at least 1. */
     public Duration pauseAfter(int failures) {
         long doubled = 1L << Math.min(failures - 1, MAXIMUM_DOUBLINGS);
         return firstBackoff.compareTo(longestBackoff.dividedBy(doubled)) > 0
@@ -78,7 +82,7 @@ public record SubscriberOptions(
 
     private static void requirePositive(Duration value, String name) {
         if (Objects.requireNonNull(value, name).isNegative() || value.isZero()) {
-            throw new IllegalArgumentException(name + " is above zero, but was " + value + ".");
+            throw new IllegalArgumentException(name + " must be positive, but was " + value + ".");
         }
     }
 }
