@@ -14,20 +14,26 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages that one subscriber has to handle. It handles as many at once as its options allow. A message waits for those that
- * happened before it, and may overtake others. Only in steps.
+ * The messages that one subscriber still has to handle. The subscriber handles as many concurrently as its options
+ * allow. A message waits for the messages that happened before it, and may overtake all others. Use only while holding
+ * the synchronizer's lock.
  */
 final class SubscriberQueue {
 
-    /** A message overtakes no more than this: a step is to stay short. */
+    /** The maximum number of messages that one message may overtake, so that the lock is held only briefly. */
     private static final int MOST_OVERTAKEN = 16;
 
     private static final int MOST_IN_A_BATCH = 128;
 
-    /** Others may hear so much later that a message was handled. */
+    /**
+     * The time after which a batch ends early. Other instances may learn this much later that a message was handled.
+     */
     private static final long QUICK_NANOS = 500_000;
 
-    /** If one message of a batch takes longer, those before it do not wait for it. */
+    /**
+     * If a message in a batch takes longer than this, the messages before it are reported as handled without waiting
+     * for it.
+     */
     private static final long TELL_NANOS = 10_000_000;
 
     private static final long REST_NANOS = 1_000_000_000;
@@ -35,22 +41,22 @@ final class SubscriberQueue {
     final Subscriber<?> subscriber;
     final List<Batch> running = new ArrayList<>();
 
-    /** Threads that handle messages, or are about to. */
+    /** The number of threads that are handling messages or are about to start. */
     int workers;
 
-    /** Whether one of them has not begun yet. */
+    /** Whether a requested worker thread has not started yet. */
     boolean isExpecting;
 
-    /** The last messages in the state that the subscriber took over. */
+    /** The last message of each process that is included in the state transferred to the subscriber. */
     Map<ProcessId, Long> included = Map.of();
 
-    /** Finds payloads that are for other subscribers of the topic. */
+    /** Matches payloads that are meant for other subscribers of the topic. */
     volatile Predicate<Body> otherKinds = payload -> false;
 
     private final HandlerCall call;
     private final Deque<Waiting> waiting = new ArrayDeque<>();
 
-    /** Messages that are given to the handler again. Messages that depend on them wait. */
+    /** Messages awaiting redelivery to the handler. Messages that depend on them have to wait. */
     private final List<Delivery> failed = new ArrayList<>();
 
     private boolean isAtBarrier;
@@ -64,7 +70,7 @@ final class SubscriberQueue {
         this.call = call;
     }
 
-    /** Returns false if the message is part of the state that the subscriber took over. */
+    /** Queues a message. Returns false if it is already included in the state transferred to the subscriber. */
     boolean add(UnhandledMessage message) {
         MessageId id = message.published.id();
         if (!included.isEmpty() && id.number() <= included.getOrDefault(id.sender(), 0L)) {
@@ -80,12 +86,15 @@ final class SubscriberQueue {
         return true;
     }
 
-    /** Runs an action after all messages that wait now, and before all that come later. */
+    /** Runs an action after all currently queued messages and before all later ones. */
     void addBarrier(Runnable action) {
         waiting.add(new Barrier(action));
     }
 
-    /** The next thing to do for the calling thread; null if there is none now. To be followed by {@link #end}. */
+    /**
+     * Returns the next task for the calling thread, or null if there is currently none. Each task must be followed by a
+     * call to {@link #end}.
+     */
     @Nullable
     Runnable next(long now) {
         Delivery again = again(now);
@@ -159,7 +168,7 @@ final class SubscriberQueue {
         return null;
     }
 
-    /** A thread has run a task. Returns the messages that are done. The others wait again. */
+    /** Called after a thread has run a task. Returns the completed messages and requeues the others. */
     List<Delivery> end(Runnable task, long now) {
         if (!(task instanceof Batch batch)) {
             isAtBarrier = false;
@@ -186,7 +195,7 @@ final class SubscriberQueue {
         isStopped = true;
     }
 
-    /** The subscriber wants no more messages. Returns those that it is not given. */
+    /** Unsubscribes the subscriber. Returns the messages that will not be delivered to it. */
     List<Delivery> remove() {
         isRemoved = true;
         stop();
@@ -200,7 +209,7 @@ final class SubscriberQueue {
         return dropped;
     }
 
-    /** Whether one more thread would have something to do. */
+    /** Whether there is work for an additional thread. */
     boolean needsWorker(long now) {
         if (restsUntil <= now) {
             restsUntil = Alarm.NEVER;
@@ -214,14 +223,14 @@ final class SubscriberQueue {
                 && workers < subscriber.options().concurrency();
     }
 
-    /** There was no thread for it. The next one is asked for later. */
+    /** Called when no worker thread was available. Delays the next request for one. */
     void rest(long now) {
         isExpecting = false;
         workers--;
         restsUntil = now + REST_NANOS;
     }
 
-    /** When the next handler that takes too long is interrupted. */
+    /** Returns the earliest time at which a running handler times out and is interrupted. */
     long interruptAt() {
         long next = Alarm.NEVER;
         for (Batch batch : running) {
@@ -230,7 +239,10 @@ final class SubscriberQueue {
         return next;
     }
 
-    /** When there is something to do next without a new message. Threads that run look for it themselves. */
+    /**
+     * Returns the time of the next action that is not triggered by a new message. Running workers pick up due retries
+     * themselves.
+     */
     long due() {
         long due = Math.min(restsUntil, interruptAt());
         for (Batch batch : running) {
@@ -258,17 +270,17 @@ final class SubscriberQueue {
 
     sealed interface Waiting {}
 
-    /** An action beside which no message is handled, such as taking a snapshot. */
+    /** An action during which no message is handled, such as taking a snapshot. */
     private record Barrier(Runnable action) implements Waiting {}
 
-    /** A message on its way to one subscriber. */
+    /** The pending delivery of a message to one subscriber. */
     static final class Delivery implements Waiting {
 
         final UnhandledMessage message;
         final @Nullable ClockOrder toPrevious;
         int failures;
 
-        /** When the handler is given the message again after a failure. */
+        /** The time at which the message is redelivered after a failure. */
         long againAt = Alarm.NEVER;
 
         Delivery(UnhandledMessage message, @Nullable ClockOrder toPrevious) {
@@ -286,8 +298,8 @@ final class SubscriberQueue {
     }
 
     /**
-     * Messages that one thread hands to a subscriber one after another, with one step before and one after all of them. It ends early
-     * when they take long, or a sender waits for a confirmation.
+     * Messages that one thread delivers to a subscriber in sequence, taking the synchronizer's lock only before the
+     * first and after the last. A batch ends early if it takes too long, or if a sender is waiting for a confirmation.
      */
     final class Batch implements Runnable {
 
@@ -295,21 +307,24 @@ final class SubscriberQueue {
         final RunningBody body = new RunningBody();
         long interruptAt;
 
-        /** How many are handled, or given up. */
+        /** The number of messages that have been handled or given up on. */
         volatile int done;
 
-        /** How many of them {@link #untold} has returned. Only in steps. */
+        /**
+         * The number of completed messages that {@link #takeUnreported} has returned. Guarded by the synchronizer's
+         * lock.
+         */
         private int told;
 
         final long begun;
 
-        /** When {@link #untold} is to be asked, as a handler takes long. */
+        /** The time at which {@link #takeUnreported} must be called because a handler is slow. */
         long tellAt;
 
-        /** Whether the handler has failed with the message after those that are done. */
+        /** Whether the handler failed on the first message after the completed ones. */
         boolean hasFailed;
 
-        /** To be called on the thread that runs this. */
+        /** Must be called on the thread that will run the batch. */
         Batch(List<Delivery> deliveries, long now) {
             this.deliveries = deliveries;
             this.interruptAt = now + subscriber.options().timeout().toNanos();
@@ -342,14 +357,14 @@ final class SubscriberQueue {
             }
         }
 
-        /** The messages that are done since the last call. In a step. */
+        /** Returns the messages completed since the last call. Call only while holding the synchronizer's lock. */
         List<Delivery> untold() {
             int first = told;
             told = done;
             return deliveries.subList(first, told);
         }
 
-        /** How many the handler has not been given yet. */
+        /** Returns the number of messages not yet passed to the handler. */
         int waiting() {
             return Math.max(0, deliveries.size() - done - 1);
         }

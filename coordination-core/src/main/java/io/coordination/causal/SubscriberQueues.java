@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The subscribers of this process, and the threads that hand them their messages. Only in steps, but for those threads. */
+/**
+ * The subscribers of this instance and the worker threads that deliver their messages. Except for the code that runs on
+ * those threads, use only while holding the synchronizer's lock.
+ */
 final class SubscriberQueues {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.causal");
@@ -36,7 +39,7 @@ final class SubscriberQueues {
     private final CompletableFuture<@Nullable Void> finished = new CompletableFuture<>();
     private boolean isClosed;
 
-    /** @param handled called in a step when a subscriber is done with messages */
+    /** @param onHandled called while holding the synchronizer's lock when a subscriber has finished with messages */
     SubscriberQueues(
             Executor workers,
             HandlerCall call,
@@ -52,7 +55,7 @@ final class SubscriberQueues {
         SubscriberQueue queue = new SubscriberQueue(subscriber, call);
         if (byName.putIfAbsent(subscriber.name(), queue) != null) {
             throw new IllegalArgumentException(
-                    "There is a subscriber \"" + subscriber.name() + "\" already. Give this one another name.");
+                    "A subscriber named \"" + subscriber.name() + "\" already exists. Choose a different name.");
         }
         byTopic.computeIfAbsent(subscriber.topic(), topic -> new ArrayList<>()).add(queue);
         findOtherKinds(subscriber.topic());
@@ -66,7 +69,7 @@ final class SubscriberQueues {
         queues.forEach(queue -> queue.otherKinds = call.payloads().codec().otherKinds(queue.subscriber.type(), types));
     }
 
-    /** The messages that wait for the subscriber count as handled. */
+    /** Removes a subscriber. Its pending messages count as handled. */
     void remove(SubscriberQueue queue, long now) {
         if (byName.remove(queue.subscriber.name(), queue)) {
             byTopic.getOrDefault(queue.subscriber.topic(), new ArrayList<>()).remove(queue);
@@ -75,7 +78,7 @@ final class SubscriberQueues {
         }
     }
 
-    /** Returns how many subscribers are to handle the message. */
+    /** Queues a message, and returns the number of subscribers that must handle it. */
     int deliver(UnhandledMessage message) {
         int subscribers = 0;
         for (SubscriberQueue queue : byTopic.getOrDefault(message.published.topic(), List.of())) {
@@ -84,12 +87,12 @@ final class SubscriberQueues {
         return subscribers;
     }
 
-    /** Messages that come from now on are handled after all that came before. */
+    /** Ensures that later messages are handled after all earlier ones. */
     void addBarriers() {
         byName.values().forEach(queue -> queue.addBarrier(() -> {}));
     }
 
-    /** The queues of subscribers that hand over their state. */
+    /** Returns the queues of the subscribers that support state transfer. */
     List<SubscriberQueue> withState() {
         return byName.values().stream()
                 .filter(queue -> queue.subscriber.transfer() != null)
@@ -107,7 +110,7 @@ final class SubscriberQueues {
         return byName.values().stream().map(SubscriberQueue::progress).toList();
     }
 
-    /** Interrupts handlers that take too long, and calls threads for what can begin. */
+    /** Interrupts handlers that have timed out, and starts workers for the tasks that are ready. */
     void tick(long now) {
         for (SubscriberQueue queue : byName.values()) {
             for (Batch batch : queue.running) {
@@ -135,7 +138,7 @@ final class SubscriberQueues {
         return due;
     }
 
-    /** Begins nothing more. Completes when the running handlers have ended. */
+    /** Stops starting new tasks. The result completes when the running handlers have finished. */
     CompletionStage<@Nullable Void> finish() {
         isClosed = true;
         byName.values().forEach(SubscriberQueue::stop);
@@ -143,7 +146,7 @@ final class SubscriberQueues {
         return finished;
     }
 
-    /** On another thread: code that depends on it may wait for further steps. */
+    /** Completes the future on another thread, because dependent code may block on the synchronizer. */
     private void completeIfFinished() {
         if (isClosed && !finished.isDone() && byName.values().stream().allMatch(SubscriberQueues::isIdle)) {
             stepper.afterwards(() -> {
@@ -178,14 +181,14 @@ final class SubscriberQueues {
             workers.execute(() -> work(queue));
         } catch (RuntimeException | Error refused) {
             log.error(
-                    "There is no thread to give messages to the subscriber {}; trying again in a second.",
+                    "No thread is available to deliver messages to the subscriber {}; retrying in a" + " second.",
                     queue.subscriber.name(),
                     refused);
             stepper.act(queue::rest);
         }
     }
 
-    /** On a thread of its own, as long as there is something to do. */
+    /** Runs on a worker thread until no tasks are left. */
     private void work(SubscriberQueue queue) {
         Runnable task = stepper.take(now -> {
             queue.isExpecting = false;

@@ -5,12 +5,15 @@ import io.coordination.channel.Body;
 import java.util.List;
 import java.util.Map;
 
-/** A message between synchronizers. It may be lost, doubled and reordered. */
+/** A message between synchronizers. It may be lost, duplicated or reordered. */
 sealed interface SyncMessage {
 
     int LARGEST_PAYLOAD = 48 << 10;
 
-    /** The most known processes. As many fit into one {@link Digest}, and one {@link Published} depends on no more. */
+    /**
+     * The maximum number of known processes. This also limits the entries of a {@link Digest} and the dependencies of a
+     * {@link Published} message.
+     */
     int MOST_PROCESSES = 512;
 
     int MOST_RANGES = 16;
@@ -21,31 +24,34 @@ sealed interface SyncMessage {
     int LARGEST_CUT = MOST_PARTS * LARGEST_PART;
 
     /**
-     * A message of a user, from its sender or from another process that repeats it.
+     * An application message, received from its sender or from another process that relays it.
      *
-     * @param dependencies the last message of each process that was delivered to its sender since that published before
-     * @param guarantee the confirmation that its sender waits for
+     * @param dependencies the last message of each process that was delivered to the sender since the sender's previous
+     *     message
+     * @param guarantee the confirmation that the sender waits for
      */
     record Published(MessageId id, List<MessageId> dependencies, String topic, Body payload, Guarantee guarantee)
             implements SyncMessage {}
 
     /**
-     * How far a process is with the messages of all.
+     * A process's progress with the messages of all processes.
      *
      * @param to the incarnation of the receiver
-     * @param number rises with each digest of a process: an older one that comes later is ignored
-     * @param progress with the messages of each known process, its own included
+     * @param number increases with each digest of a process, so that an older digest that arrives late is ignored
+     * @param progress the progress with the messages of each known process, including its own
      */
     record Digest(long to, long number, Phase phase, List<Progress> progress) implements SyncMessage {}
 
     /**
-     * How far the sender of a digest is with the messages of one process.
+     * The progress of a digest's sender with the messages of one process.
      *
-     * @param known there are messages up to this number; of its own, those that it has sent to the receiver
-     * @param delivered all up to this number were delivered to subscribers
-     * @param handled all up to this number were handled, and so was everything that was delivered before them
-     * @param deliveredAround the least {@code delivered} among it and those that it is linked to, but not the receiver
-     * @param handledAround the same of {@code handled}
+     * @param known the highest message number known to exist; for the sender's own messages, the highest number sent to
+     *     the receiver
+     * @param delivered all messages up to this number have been delivered to subscribers
+     * @param handled all messages up to this number have been handled, as has everything delivered before them
+     * @param minDelivered the minimum {@code delivered} among the sender and the processes linked to it, excluding the
+     *     receiver
+     * @param minHandled the corresponding minimum of {@code handled}
      */
     record Progress(
             ProcessId process,
@@ -58,7 +64,7 @@ sealed interface SyncMessage {
 
         public Progress {
             if (handled > delivered || deliveredAround > delivered || handledAround > handled) {
-                throw new IllegalArgumentException("The number of handled messages exceeds that of delivered ones.");
+                throw new IllegalArgumentException("The number of handled messages must not exceed the number of delivered messages.");
             }
         }
 
@@ -66,7 +72,10 @@ sealed interface SyncMessage {
             return presence == Presence.LINKED;
         }
 
-        /** All messages up to this one were handled by everybody. */
+        /**
+         * Returns the progress for a terminated process whose messages up to {@code last} have been handled by all
+         * processes.
+         */
         static Progress over(ProcessId process, long last) {
             return new Progress(process, Presence.OVER, last, last, last, last, last);
         }
@@ -75,45 +84,49 @@ sealed interface SyncMessage {
     enum Presence {
         LINKED,
         NOT_LINKED,
-        /** The process has left for good, and everybody has handled all its messages. */
+        /** The process has left permanently, and all processes have handled all its messages. */
         OVER
     }
 
     enum Phase {
-        /** It looks for a {@link Cut} at which it begins. */
+        /** The process is looking for a {@link Cut} to start from. */
         JOINING,
-        /** It takes part. */
+        /** The process participates in messaging. */
         JOINED,
-        /** It lacks messages that others have forgotten, and looks for a {@link Cut} at which it goes on. */
+        /**
+         * The process is missing messages that the others have discarded, and is looking for a {@link Cut} to resume
+         * from.
+         */
         RESYNCING,
-        /** It shuts down, and is not waited for. */
+        /** The process is shutting down, and the others no longer wait for it. */
         LEAVING
     }
 
-    /** Asks for missing messages of one sender. Ranges rise and are apart. */
+    /** Requests missing messages of one sender. The ranges are ascending and disjoint. */
     record Wanted(ProcessId sender, List<Range> ranges) implements SyncMessage {}
 
-    /** Numbers from the first to the last, both included. */
+    /** An inclusive range of message numbers. */
     record Range(long first, long last) {
 
         public Range {
             if (first < 1 || last < first) {
-                throw new IllegalArgumentException("No messages are numbered from " + first + " to " + last + ".");
+                throw new IllegalArgumentException("Invalid range of message numbers: " + first + " to " + last + ".");
             }
         }
     }
 
-    /** Answers a {@link Wanted}: messages up to this one are no longer kept. */
+    /** The response to a {@link ResendRequest} if the messages up to {@code last} are no longer retained. */
     record Forgotten(ProcessId sender, long last) implements SyncMessage {}
 
     /**
-     * Asks for a part of a {@link Cut}.
+     * Requests a part of a {@link Cut}.
      *
-     * @param attempt the same in the answer
-     * @param delivered to the asker; the answer waits a while until as much was delivered there
+     * @param attempt echoed in the response
+     * @param delivered the messages delivered to the requester. The responder waits for a limited time until it has
+     *     delivered as many
      */
     record CutWanted(long attempt, int part, Map<ProcessId, Long> delivered) implements SyncMessage {}
 
-    /** Answers a {@link CutWanted}. Parts are counted from 0. */
+    /** The response to a {@link CutRequest}. Parts are numbered from 0. */
     record CutPart(long attempt, int part, int parts, Body bytes) implements SyncMessage {}
 }

@@ -21,14 +21,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what {@link SyncWriter} writes. Refuses everything else. */
+/** Reads the format written by {@link SyncWriter} and rejects any other input. */
 final class SyncReader extends WireReader {
 
     private static final int LEAST_BYTES_OF_A_NUMBER = 2;
     private static final int LEAST_BYTES_OF_PROGRESS = 7;
     private static final int LEAST_BYTES_OF_A_SNAPSHOT = 3;
 
-    /** Most messages name the same few processes, which are then the same objects. */
+    /** Most messages refer to the same few processes, so their ids are interned. */
     private static final Seen SEEN = new Seen();
 
     private final ProcessId from;
@@ -73,7 +73,7 @@ final class SyncReader extends WireReader {
 
     @Override
     protected String source() {
-        return "A message of " + from;
+        return "A message from " + from;
     }
 
     private Published published() throws MalformedMessageException {
@@ -97,7 +97,7 @@ final class SyncReader extends WireReader {
         try {
             SEEN.topic = Topics.require(topic);
         } catch (IllegalArgumentException refused) {
-            throw malformed("a topic is none: " + refused.getMessage());
+            throw malformed("invalid topic: " + refused.getMessage());
         }
         return topic;
     }
@@ -114,7 +114,7 @@ final class SyncReader extends WireReader {
             long delivered = number(Long.MAX_VALUE);
             long known = near(delivered);
             if (known < 0) {
-                throw malformed("there are " + known + " messages");
+                throw malformed("the message count " + known + " is negative");
             }
             long handled = delivered - number(delivered);
             long deliveredAround = delivered - number(delivered);
@@ -128,14 +128,14 @@ final class SyncReader extends WireReader {
         ProcessId sender = process();
         int size = count(SyncMessage.MOST_RANGES, LEAST_BYTES_OF_A_NUMBER);
         if (size == 0) {
-            throw malformed("it asks for nothing");
+            throw malformed("it requests no messages");
         }
         List<Range> ranges = new ArrayList<>(size);
         long last = 0;
         for (int i = 0; i < size; i++) {
             long first = positive();
             if (first <= last) {
-                throw malformed("what it asks for does not rise");
+                throw malformed("the requested ranges are not in ascending order");
             }
             last = first + number(Long.MAX_VALUE - first);
             ranges.add(new Range(first, last));
@@ -152,7 +152,7 @@ final class SyncReader extends WireReader {
         int part = (int) number(SyncMessage.MOST_PARTS);
         int parts = (int) number(SyncMessage.MOST_PARTS);
         if (part >= parts) {
-            throw malformed("it is part " + part + " of " + parts);
+            throw malformed("the part number " + part + " is out of range for " + parts + " parts");
         }
         return new CutPart(attempt, part, parts, Body.of(bytes(SyncMessage.LARGEST_PART)));
     }
@@ -163,7 +163,7 @@ final class SyncReader extends WireReader {
         for (int i = 0; i < size; i++) {
             ProcessId process = process();
             if (!numbers.isEmpty() && process.compareTo(numbers.lastKey()) <= 0) {
-                throw malformed("its processes do not ascend");
+                throw malformed("its processes are not in ascending order");
             }
             numbers.put(process, number(Long.MAX_VALUE));
         }
@@ -177,7 +177,7 @@ final class SyncReader extends WireReader {
     private long positive() throws MalformedMessageException {
         long value = number(Long.MAX_VALUE);
         if (value == 0) {
-            throw malformed("messages are numbered from 1");
+            throw malformed("message numbers must start at 1");
         }
         return value;
     }
@@ -190,15 +190,18 @@ final class SyncReader extends WireReader {
         try {
             process = SEEN.same(text(ProcessId.LONGEST_NODE_ID), number(Long.MAX_VALUE));
         } catch (IllegalArgumentException refused) {
-            throw malformed("a node id is none: " + refused.getMessage());
+            throw malformed("invalid node id: " + refused.getMessage());
         }
         if (process.equals(from)) {
-            throw malformed("its sender is spelled out");
+            throw malformed("it encodes its sender in full instead of by reference");
         }
         return process;
     }
 
-    /** The processes and the topic that were read last. Threads need no lock: both are immutable, and a lost entry is only made again. */
+    /**
+     * Caches the most recently read processes and topic. No locking is needed, because the values are immutable and a
+     * lost entry is simply recreated.
+     */
     private static final class Seen {
 
         private static final int PLACES = 4_096;

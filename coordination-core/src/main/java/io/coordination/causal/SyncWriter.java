@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes a {@link SyncMessage} or a {@link Cut} as bytes, version 1, see {@code docs/wire.md}. */
+/** Encodes a {@link SyncMessage} or a {@link Cut} in version 1 of the wire format; see {@code docs/wire.md}. */
 final class SyncWriter extends WireWriter {
 
     static final int PUBLISHED = 0;
@@ -27,16 +27,16 @@ final class SyncWriter extends WireWriter {
     static final int CUT_WANTED = 4;
     static final int CUT_PART = 5;
 
-    // A process is the sender of the message, or another one
+    // Whether an encoded process is the sender of the message or another process
     static final int SENDER = 0;
     static final int OTHER = 1;
 
-    // By their numbers on the wire
+    // Indexed by wire value
     static final List<Guarantee> GUARANTEES = List.of(Guarantee.ACCEPTED, Guarantee.DELIVERED, Guarantee.HANDLED);
     static final List<Presence> PRESENCES = List.of(Presence.NOT_LINKED, Presence.LINKED, Presence.OVER);
     static final List<Phase> PHASES = List.of(Phase.JOINING, Phase.JOINED, Phase.RESYNCING, Phase.LEAVING);
 
-    /** The usual length of a message without its payload. */
+    /** The typical length of a message without its payload. */
     private static final int OVERHEAD = 128;
 
     private final ProcessId self;

@@ -19,7 +19,7 @@ import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Builds a {@link CrossInstanceSynchronizer}. Not safe for several threads. */
+/** Builds a {@link CrossInstanceSynchronizer}. Not thread-safe. */
 public final class SynchronizerBuilder {
 
     final ProcessId self;
@@ -52,19 +52,22 @@ public final class SynchronizerBuilder {
     @Nullable
     DistributedLockManager locks;
 
-    /** Without a {@link #channel}, messages stay in this process. */
+    /** Creates a builder. Without a {@link #channel}, messages stay within this instance. */
     public SynchronizerBuilder(ProcessId self, PayloadCodec codec) {
         this.self = Objects.requireNonNull(self, "self");
         this.codec = Objects.requireNonNull(codec, "codec");
     }
 
-    /** Carries messages to the other instances. To be started after the synchronizer is built. */
+    /**
+     * Sets the channel that transports messages to the other instances. It must be started after the synchronizer has
+     * been built.
+     */
     public SynchronizerBuilder channel(Channel value) {
         channel = Objects.requireNonNull(value, "channel");
         return this;
     }
 
-    /** Limits the memory for messages, and the time for which others are waited for. */
+    /** Sets the limits on message memory and on the time to wait for other instances. */
     public SynchronizerBuilder settings(MessageSettings value) {
         settings = Objects.requireNonNull(value, "settings");
         return this;
@@ -75,55 +78,61 @@ public final class SynchronizerBuilder {
         return this;
     }
 
-    /** Takes messages that could not be handled. They are logged in any case. */
+    /** Sets the handler for messages that could not be handled. Such messages are always logged. */
     public SynchronizerBuilder deadLetters(DeadLetters value) {
         deadLetters = Objects.requireNonNull(value, "deadLetters");
         return this;
     }
 
-    /** Keeps dead letters as well, so that their subscribers can be given them again. */
+    /** Also retains dead letters, so that they can be redelivered to their subscribers. */
     public SynchronizerBuilder keepDeadLetters(KeptDeadLetters value) {
         kept = Objects.requireNonNull(value, "kept");
         return this;
     }
 
-    /** Runs handlers: needs as many threads as all subscribers together handle messages at once. */
+    /**
+     * Sets the executor that runs handlers. It needs one thread for each message that the subscribers can handle
+     * concurrently.
+     */
     public SynchronizerBuilder workers(Executor value) {
         workers = Objects.requireNonNull(value, "workers");
         return this;
     }
 
-    /** A given {@link #scheduler} must use the same clocks. */
+    /** Sets the time source. A custom {@link #scheduler} must use the same clocks. */
     public SynchronizerBuilder timeSource(TimeSource value) {
         time = Objects.requireNonNull(value, "time");
         return this;
     }
 
-    /** The synchronizer does not close it. */
+    /** Sets the scheduler. The synchronizer does not close it. */
     public SynchronizerBuilder scheduler(Scheduler value) {
         scheduler = Objects.requireNonNull(value, "scheduler");
         return this;
     }
 
-    /** How long {@link CrossInstanceSynchronizer#close} waits until others have all messages; 5 s by default. It waits a fifth of this for durable messages, which stay in the outbox. */
+    /**
+     * Sets how long {@link CrossInstanceSynchronizer#close} waits for the other instances to receive all messages; 5 s
+     * by default. It waits a fifth of this time for durable messages, which remain in the outbox.
+     */
     public SynchronizerBuilder farewell(Duration value) {
         farewell = Objects.requireNonNull(value, "farewell");
         return this;
     }
 
     /**
-     * Lets messages leave with the transactions in which they are published.
+     * Ties the sending of messages to the transactions in which they are published.
      *
-     * @param byTopic the messages of all other topics leave at once
+     * @param byTopic the publishing mode by topic; messages of all other topics are sent immediately
      */
     public SynchronizerBuilder publishing(Map<String, Publishing> byTopic, Transactions value) {
         return publishing(byTopic, UnaryOperator.identity(), value);
     }
 
     /**
-     * As {@link #publishing(Map, Transactions)}, for entries that serve several spellings of a topic.
+     * Like {@link #publishing(Map, Transactions)}, for entries that apply to several spellings of a topic.
      *
-     * @param keyOf gives the key in {@code byTopic} for a topic; called on the publisher's thread
+     * @param keyResolver maps a topic to its key in {@code byTopic}; called on the publisher's thread
      */
     public SynchronizerBuilder publishing(
             Map<String, Publishing> byTopic, UnaryOperator<String> keyOf, Transactions value) {
@@ -135,9 +144,10 @@ public final class SynchronizerBuilder {
     }
 
     /**
-     * Keeps the messages of {@linkplain Publishing#DURABLE durable} topics until they are handled.
+     * Sets the outbox that stores the messages of {@linkplain Publishing#DURABLE durable} topics until they are
+     * handled.
      *
-     * @param manager its locks tell whether another instance still runs
+     * @param manager the lock manager, whose locks indicate whether another instance is still running
      */
     public SynchronizerBuilder outbox(Outbox value, DistributedLockManager manager) {
         outbox = Objects.requireNonNull(value, "outbox");
@@ -145,7 +155,7 @@ public final class SynchronizerBuilder {
         return this;
     }
 
-    /** {@return a synchronizer that is not started} */
+    /** {@return an unstarted synchronizer} */
     public CrossInstanceSynchronizer build() {
         PeerSynchronizer plain = new PeerSynchronizer(this);
         if (kept != null) {

@@ -3,7 +3,7 @@ package io.coordination.causal;
 import io.coordination.runtime.LogText;
 import java.util.Objects;
 
-/** Checks the names of topics and subscribers. */
+/** Validates the names of topics and subscribers. */
 final class Topics {
 
     static final int LONGEST = 128;
@@ -17,9 +17,7 @@ final class Topics {
     static String require(String name, String what) {
         Objects.requireNonNull(name, what);
         if (name.isBlank() || name.length() > LONGEST || !isText(name)) {
-            throw new IllegalArgumentException(what + " has 1 to " + LONGEST
-                    + " characters, is not blank, and has no control characters and no surrogates, but was \""
-                    + LogText.of(name) + "\".");
+            throw new IllegalArgumentException(what + " must have 1 to " + LONGEST + " characters, must not be blank, and must not contain control characters or surrogates," + " but was \"" + LogText.of(name) + "\".");
         }
         return name;
     }

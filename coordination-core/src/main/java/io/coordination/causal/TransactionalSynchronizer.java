@@ -15,8 +15,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes the messages of some topics after the transaction of the caller has committed. Messages of this library, whose payload
- * is a {@link Body}, leave at once.
+ * Publishes the messages of selected topics after the caller's transaction has committed. The library's own messages,
+ * whose payload is a {@link Body}, are sent immediately.
  */
 final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
 
@@ -42,7 +42,7 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
         committed = new CommittedMessages(target, refusals, bytes);
         if (topics.containsValue(Publishing.DURABLE)) {
             Outbox outbox =
-                    Objects.requireNonNull(from.outbox, "Durable messages need an outbox: SynchronizerBuilder.outbox");
+                    Objects.requireNonNull(from.outbox, "Durable messages require an outbox: call SynchronizerBuilder.outbox");
             Scheduler scheduler = from.scheduler != null ? from.scheduler : new SystemScheduler(from.time);
             durable = new DurableMessages(
                     target, target::isHandledByRunning, refusals, bytes, from.self, outbox, from.time, scheduler);
@@ -62,7 +62,8 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
         }
         boolean isDurable = how == Publishing.DURABLE;
         int longest = isDurable ? Envelope.LARGEST_PAYLOAD : MessageSettings.LARGEST_PAYLOAD;
-        // Written before the commit: the caller may change the payload later, and is told now if it cannot be written
+        // Serialize before the commit: the caller may modify the payload later, and sees a serialization failure
+        // immediately
         PendingMessage message = new PendingMessage(topic, payloads.write(topic, payload, longest), options);
         return isDurable && durable != null ? publishDurably(durable, message) : publishAfterCommit(message);
     }
@@ -80,7 +81,7 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
         } else if (committed.isEmpty()) {
             return target.publish(message.topic(), message.payload(), message.options());
         } else {
-            // Behind the messages that the caller may have committed before
+            // Queue behind any messages that the caller has committed earlier
             committed.reserve(message);
             committed.add(message);
         }

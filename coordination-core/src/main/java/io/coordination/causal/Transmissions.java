@@ -5,12 +5,15 @@ import io.coordination.causal.SyncMessage.Published;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Decides which own messages are sent to whom, and relays those of others to processes without a link to the sender. */
+/**
+ * Decides which local messages are sent to which process, and relays the messages of other processes to processes that
+ * have no link to the sender.
+ */
 record Transmissions(KnownProcesses processes, Outlet outlet) {
 
     private static final int BATCH = 32;
 
-    /** A link without room is tried again after this. */
+    /** The delay before retrying a link that is full. */
     private static final long NO_ROOM_PAUSE = 2_000_000;
 
     void toAll(long now) {
@@ -19,7 +22,7 @@ record Transmissions(KnownProcesses processes, Outlet outlet) {
         }
     }
 
-    /** Sends a new own message to all. A process that lacks earlier ones is sent these first. */
+    /** Sends a new local message to all processes. A process that is missing earlier messages receives them first. */
     void publish(Published last, long now) {
         List<ProcessId> upToDate = new ArrayList<>(processes.remotes.size());
         for (RemoteProcess remote : processes.remotes.values()) {
@@ -48,7 +51,7 @@ record Transmissions(KnownProcesses processes, Outlet outlet) {
         }
     }
 
-    /** The next own messages for another process; empty if it was sent all. */
+    /** Returns the next local messages for another process, or an empty list if all have been sent. */
     List<Published> next(ProcessId to) {
         RemoteProcess remote = processes.remotes.get(to);
         if (remote == null) {
@@ -67,7 +70,7 @@ record Transmissions(KnownProcesses processes, Outlet outlet) {
         return batch;
     }
 
-    /** The link has taken own messages up to {@code last}, and has no room for more if {@code isFull}. */
+    /** Records that the link has accepted the local messages up to {@code last}, and whether it is now full. */
     void taken(ProcessId to, long last, boolean isFull, long now) {
         RemoteProcess remote = processes.remotes.get(to);
         if (remote != null) {
@@ -79,7 +82,7 @@ record Transmissions(KnownProcesses processes, Outlet outlet) {
         }
     }
 
-    /** The link had no room for this own message. */
+    /** Records that the link was too full to accept the given local message. */
     void refused(ProcessId to, long number, long now) {
         RemoteProcess remote = processes.remotes.get(to);
         if (remote != null) {
@@ -93,7 +96,10 @@ record Transmissions(KnownProcesses processes, Outlet outlet) {
         outlet.wakeBy(remote.pushAgainAt);
     }
 
-    /** Relays a message to processes without a link to its sender, if this is the first process by name that can. */
+    /**
+     * Relays a message to the processes that have no link to its sender, if this is the first process by name that can
+     * do so.
+     */
     void relay(Published message) {
         ProcessId sender = message.id().sender();
         for (RemoteProcess to : processes.remotes.values()) {

@@ -2,14 +2,17 @@ package io.coordination.causal;
 
 import io.coordination.causal.SyncMessage.Published;
 
-/** A message that was delivered, and that some subscribers of this process have not handled. */
+/** A delivered message that some subscribers of this instance have not handled yet. */
 final class UnhandledMessage {
 
     final SenderLog log;
     final Published published;
     final VectorClock clock;
 
-    /** How many subscribers have not handled it. One more until it is queued, so that it does not count as handled before. */
+    /**
+     * The number of subscribers that have not handled the message. It is one higher until the message is queued, so
+     * that the message does not count as handled too early.
+     */
     int subscribers = 1;
 
     UnhandledMessage(SenderLog log, Published published, VectorClock clock) {
@@ -22,7 +25,7 @@ final class UnhandledMessage {
         return published.id().number();
     }
 
-    /** Whether it happened before another message that was delivered here. */
+    /** Whether this message happened before another message delivered to this instance. */
     boolean isBefore(UnhandledMessage other) {
         return other.clock.get(log.name) >= number();
     }

@@ -9,22 +9,22 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How many events of each member a process knows of. A member without an entry counts as 0.
+ * The number of events of each member that a process knows about. A member without an entry counts as 0.
  *
- * <p>Immutable. Clocks that come from each other share the names of their members, and are then compared and merged without a look
- * at them.
+ * <p>Immutable. Clocks derived from one another share their array of member names, so they can be compared and merged
+ * without comparing the names.
  *
- * <p>Source: C. Fidge, "Timestamps in message-passing systems that preserve the partial ordering", 1988; F. Mattern, "Virtual
- * time and global states of distributed systems", 1989.
+ * <p>Source: C. Fidge, "Timestamps in message-passing systems that preserve the partial ordering", 1988; F. Mattern,
+ * "Virtual time and global states of distributed systems", 1989.
  */
 public final class VectorClock {
 
-    /** The most characters in the name of a member, which has no control characters and no half surrogate pairs. */
+    /** The maximum length of a member name. A name must not contain control characters or unpaired surrogates. */
     public static final int LONGEST_NAME = 256;
 
     private static final VectorClock EMPTY = new VectorClock(new String[0], new long[0]);
 
-    /** Sorted, each once. */
+    /** The member names, sorted and without duplicates. */
     private final String[] names;
 
     private final long[] counts;
@@ -34,12 +34,15 @@ public final class VectorClock {
         this.counts = counts;
     }
 
-    /** {@return a clock that knows of nothing} */
+    /** {@return an empty clock} */
     public static VectorClock empty() {
         return EMPTY;
     }
 
-    /** {@return a clock that knows of nothing} Clocks that come from it share the names of these members. */
+    /**
+     * {@return a clock with a count of 0 for the given members} Clocks derived from it share the names of these
+     * members.
+     */
     public static VectorClock among(Collection<String> members) {
         String[] names = members.stream()
                 .map(VectorClock::requireName)
@@ -50,9 +53,9 @@ public final class VectorClock {
     }
 
     /**
-     * {@return a clock with these counts of events, by member}
+     * {@return a clock with the given event counts by member}
      *
-     * @throws IllegalArgumentException if a count is negative, or a name is none
+     * @throws IllegalArgumentException if a count is negative or a name is invalid
      */
     public static VectorClock of(Map<String, Long> entries) {
         SortedMap<String, Long> sorted = new TreeMap<>(entries);
@@ -66,18 +69,18 @@ public final class VectorClock {
         return new VectorClock(names, counts);
     }
 
-    /** {@return how many events of a member are known; 0 if none} */
+    /** {@return the number of known events of a member, or 0 if there are none} */
     public long get(String member) {
         int at = Arrays.binarySearch(names, member);
         return at < 0 ? 0 : counts[at];
     }
 
-    /** {@return this clock with one more event of a member} */
+    /** {@return a copy of this clock with the count of a member incremented} */
     public VectorClock next(String member) {
         return with(member, get(member) + 1);
     }
 
-    /** {@return this clock with another count, 0 or more, for one member} */
+    /** {@return a copy of this clock with the given non-negative count for a member} */
     public VectorClock with(String member, long count) {
         requireCount(member, count);
         int at = Arrays.binarySearch(names, member);
@@ -99,7 +102,7 @@ public final class VectorClock {
         return new VectorClock(moreNames, moreCounts);
     }
 
-    /** As {@link #with}, but may change this clock. Only for a new clock that is not shared yet. */
+    /** Like {@link #with}, but may modify this clock. Use only on a new clock that has not been shared yet. */
     VectorClock overwrite(String member, long count) {
         int at = Arrays.binarySearch(names, member);
         if (at < 0) {
@@ -109,7 +112,10 @@ public final class VectorClock {
         return this;
     }
 
-    /** {@return this clock without a member that has left for good} It cannot be compared with clocks that still count that member. */
+    /**
+     * {@return a copy of this clock without a member that has left permanently} The result cannot be compared with
+     * clocks that still count that member.
+     */
     public VectorClock without(String member) {
         int at = Arrays.binarySearch(names, member);
         if (at < 0) {
@@ -190,7 +196,7 @@ public final class VectorClock {
         return ClockOrder.of(less, more);
     }
 
-    /** Compares name {@code i} of this clock with name {@code j} of the other one. A missing name comes last. */
+    /** Compares name {@code i} of this clock with name {@code j} of the other clock. A missing name sorts last. */
     private int order(VectorClock other, int i, int j) {
         if (i == names.length) {
             return 1;
@@ -198,7 +204,10 @@ public final class VectorClock {
         return j == other.names.length ? -1 : names[i].compareTo(other.names[j]);
     }
 
-    /** {@return all counts together} A clock that happens before another one has the smaller sum, among the same members. */
+    /**
+     * {@return the sum of all counts} Among clocks with the same members, a clock that happens before another has the
+     * smaller sum.
+     */
     public long sum() {
         long sum = 0;
         for (long count : counts) {
@@ -207,7 +216,7 @@ public final class VectorClock {
         return sum;
     }
 
-    /** {@return the members of which something is known, sorted by name} */
+    /** {@return the counts greater than 0, sorted by member name} */
     public SortedMap<String, Long> entries() {
         SortedMap<String, Long> entries = new TreeMap<>();
         for (int i = 0; i < names.length; i++) {
@@ -218,30 +227,32 @@ public final class VectorClock {
         return Collections.unmodifiableSortedMap(entries);
     }
 
-    /** As {@link #parse} reads it, {@code a:3,b:1}; separators in names are percent-encoded. */
+    /**
+     * Returns the format that {@link #parse} reads, such as {@code a:3,b:1}. Separators in names are percent-encoded.
+     */
     @Override
     public String toString() {
         return ClockText.write(entries());
     }
 
     /**
-     * {@return the clock that a text stands for}
+     * {@return the clock represented by the given text}
      *
-     * @throws IllegalArgumentException if {@link #toString} does not write this
+     * @throws IllegalArgumentException if the text is not in the format of {@link #toString}
      */
     public static VectorClock parse(String text) {
         return of(ClockText.read(text));
     }
 
-    /** {@return this clock in few bytes, as {@link #fromBytes} reads them} */
+    /** {@return a compact encoding of this clock, which {@link #fromBytes} reads} */
     public byte[] toBytes() {
         return ClockBytes.write(entries());
     }
 
     /**
-     * {@return the clock that these bytes stand for}
+     * {@return the clock encoded in the given bytes}
      *
-     * @throws IllegalArgumentException if {@link #toBytes} does not write these
+     * @throws IllegalArgumentException if the bytes are not in the format of {@link #toBytes}
      */
     public static VectorClock fromBytes(byte[] bytes) {
         return of(ClockBytes.read(bytes));
@@ -266,7 +277,7 @@ public final class VectorClock {
     private static long requireCount(String member, long count) {
         if (count < 0) {
             throw new IllegalArgumentException(
-                    "No number of events is negative, but that of \"" + member + "\" was " + count + ".");
+                    "The event count of \"" + member + "\" must not be negative, but was " + count + ".");
         }
         return count;
     }
@@ -275,15 +286,14 @@ public final class VectorClock {
         Objects.requireNonNull(name, "name");
         if (name.isEmpty() || name.length() > LONGEST_NAME) {
             throw new IllegalArgumentException(
-                    "The name of a member has 1 to " + LONGEST_NAME + " characters, but had " + name.length() + ".");
+                    "The name of a member must have 1 to " + LONGEST_NAME + " characters, but had " + name.length() + ".");
         }
         int character;
         for (int i = 0; i < name.length(); i += Character.charCount(character)) {
             character = name.codePointAt(i);
             if (Character.isISOControl(character) || Character.getType(character) == Character.SURROGATE) {
                 throw new IllegalArgumentException(
-                        "The name of a member has no control characters and no half surrogate pairs, but had one at "
-                                + i + ".");
+                        "The name of a member must not contain control characters or unpaired" + " surrogates, but had one at index " + i + ".");
             }
         }
         return name;

@@ -18,14 +18,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The vector clock of one member of a group that sends each of its messages to all others. Stamps its messages, and holds back those
- * of others until all that happened before them have come. Sends and repeats nothing itself.
+ * The vector clock of one member of a group in which every message is sent to all other members. It stamps local
+ * messages, and holds back messages from other members until all messages that happened before them have arrived. It
+ * does not send or retransmit anything itself.
  *
- * <p>Safe for any thread.
+ * <p>Thread-safe.
  */
 public final class VectorClockManager<M> {
 
-    /** How many messages are held back by default. */
+    /** The default maximum number of messages that are held back. */
     public static final int USUAL_ROOM = 1_024;
 
     private final String self;
@@ -33,24 +34,27 @@ public final class VectorClockManager<M> {
     private final ReentrantLock lock = new ReentrantLock();
     private final CausalOrder<String> order = new CausalOrder<>();
 
-    /** By member, then by number. */
+    /** The held-back messages, by member and then by number. */
     private final Map<String, Map<Long, Stamped<M>>> buffered = new HashMap<>();
 
-    /** Members that have left. Late messages may still name them. */
+    /** The members that have left. Late messages may still refer to them. */
     private final Set<String> gone = new HashSet<>();
 
     private VectorClock clock;
     private int size;
 
-    /** A clock that holds back {@value #USUAL_ROOM} messages at most. The members may or may not contain {@code self}. */
+    /**
+     * Creates a manager that holds back at most {@value #USUAL_ROOM} messages. The members may or may not contain
+     * {@code self}.
+     */
     public VectorClockManager(String self, Collection<String> members) {
         this(self, members, USUAL_ROOM);
     }
 
-    /** A clock that holds back so many messages at most. */
+    /** Creates a manager that holds back at most the given number of messages. */
     public VectorClockManager(String self, Collection<String> members, int room) {
         if (room < 1) {
-            throw new IllegalArgumentException("There is room for at least 1 message, but it was to be " + room + ".");
+            throw new IllegalArgumentException("The capacity must be at least 1 message, but was " + room + ".");
         }
         this.self = Objects.requireNonNull(self, "self");
         this.room = room;
@@ -60,30 +64,30 @@ public final class VectorClockManager<M> {
     }
 
     /**
-     * Adds a member, which begins with its first message. Does nothing if it is known.
+     * Adds a member, starting with its first message. Does nothing if the member is already known.
      *
-     * @throws IllegalArgumentException if it was removed
+     * @throws IllegalArgumentException if the member has been removed
      */
     public void add(String member) {
         Objects.requireNonNull(member, "member");
         locked(() -> {
             if (gone.contains(member)) {
                 throw new IllegalArgumentException(
-                        "\"" + member + "\" has left for good. If it has come again, it needs another name.");
+                        "\"" + member + "\" has left permanently. If it has returned, it must use a different name.");
             }
             return buffered.putIfAbsent(member, new HashMap<>());
         });
     }
 
     /**
-     * Removes a member that has left for good. Its messages that are held back are dropped, and no message waits for it any more.
-     * Stamps still count its messages that were handled, as others may get them later.
+     * Removes a member that has left permanently. Its held-back messages are dropped, and no message waits for it any
+     * longer. Stamps still count its handled messages, because other members may receive them later.
      *
-     * @return messages that may be handled now
+     * @return the messages that can now be handled
      */
     public List<M> remove(String member) {
         if (member.equals(self)) {
-            throw new IllegalArgumentException("\"" + self + "\" is this member itself, and cannot be removed.");
+            throw new IllegalArgumentException("\"" + self + "\" is the local member and cannot be removed.");
         }
         return locked(() -> {
             Map<Long, Stamped<M>> dropped = buffered.remove(member);
@@ -98,26 +102,29 @@ public final class VectorClockManager<M> {
         });
     }
 
-    /** {@return the stamp of the next message of this member, to be sent with it to all others} */
+    /** {@return the stamp for this member's next message, to be sent with it to all other members} */
     public VectorClock stamp() {
         return locked(() -> clock = clock.next(self));
     }
 
-    /** {@return how many messages of each member may have been handled, and how many of this one were stamped} */
+    /**
+     * {@return the number of messages of each other member that were released for handling, and the number of local
+     * messages stamped}
+     */
     public VectorClock clock() {
         return locked(() -> clock);
     }
 
-    /** {@return how many messages are held back} */
+    /** {@return the number of messages being held back} */
     public int buffered() {
         return locked(() -> size);
     }
 
     /**
-     * Takes a message of another member.
+     * Receives a message from another member.
      *
-     * @param stamp the {@link #stamp} of its sender
-     * @return the messages that may be handled now, or why there is none
+     * @param stamp the sender's {@link #stamp}
+     * @return the messages that can now be handled, or the reason why there are none
      */
     public Reception<M> receive(String sender, VectorClock stamp, M message) {
         Objects.requireNonNull(message, "message");
@@ -156,7 +163,7 @@ public final class VectorClockManager<M> {
         return number > 0 && stamp.get(self) <= clock.get(self) ? null : Why.IMPOSSIBLE;
     }
 
-    /** The message for which the next one of a sender waits; null if there is none. */
+    /** Returns the message that the sender's next message is waiting for, or null if there is none. */
     private @Nullable Buffered<M> missing(String sender, VectorClock stamp) {
         for (Map.Entry<String, Long> entry : stamp.entries().entrySet()) {
             String member = entry.getKey();
@@ -182,7 +189,7 @@ public final class VectorClockManager<M> {
 
     private record Stamped<M>(VectorClock stamp, M message) {}
 
-    /** Takes messages that may be handled out of the buffer. */
+    /** Removes the deliverable messages from the buffer. */
     private final class Deliverer implements CausalOrder.Senders<String> {
 
         private final List<M> delivered = new ArrayList<>();

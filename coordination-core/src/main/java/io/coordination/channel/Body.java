@@ -4,10 +4,10 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
 
-/** The bytes of a message. Arrays go in and out without a copy, and must not be changed afterwards. */
+/** The bytes of a message. Arrays are passed in and out without copying, and must not be modified afterwards. */
 public final class Body {
 
-    /** The most bytes of one message. */
+    /** The maximum size of a message in bytes. */
     public static final int LONGEST = 64 * 1024;
 
     final byte[] array;
@@ -19,7 +19,7 @@ public final class Body {
         this.offset = Objects.checkFromIndexSize(offset, length, array.length);
         this.length = length;
         if (length > LONGEST) {
-            throw new IllegalArgumentException("A message has at most " + LONGEST + " bytes, but had " + length + ".");
+            throw new IllegalArgumentException("A message must have at most " + LONGEST + " bytes, but had " + length + ".");
         }
     }
 
@@ -27,27 +27,27 @@ public final class Body {
         return new Body(bytes, 0, bytes.length);
     }
 
-    /** {@return a message of a part of this array, which is kept as a whole for as long as the message} */
+    /** {@return a message backed by a slice of the given array} The message retains the whole array. */
     public static Body of(byte[] array, int offset, int length) {
         return new Body(array, offset, length);
     }
 
-    /** {@return an array of just these bytes, copied only if the message is a part of an array} */
+    /** {@return an array with exactly the bytes of this message, copied only if the message is a slice} */
     public byte[] bytes() {
         return length == array.length ? array : Arrays.copyOfRange(array, offset, offset + length);
     }
 
-    /** {@return the bytes, not copied} */
+    /** {@return a read-only view of the bytes} */
     public ByteBuffer buffer() {
         return ByteBuffer.wrap(array, offset, length).asReadOnlyBuffer();
     }
 
-    /** {@return the array of which the bytes are a part, not copied} */
+    /** {@return the backing array, without copying} */
     public byte[] array() {
         return array;
     }
 
-    /** {@return where the bytes begin in the {@link #array}} */
+    /** {@return the offset of the first byte in the {@link #array}} */
     public int offset() {
         return offset;
     }

@@ -1,27 +1,27 @@
 package io.coordination.channel;
 
-/** The kinds of reasons for which a link, or something that came over it, is refused. Names of meters. */
+/** The categories of reasons for refusing a link or its input. The names appear in meters. */
 public enum Cause {
-    /** It is not what the protocol allows here, or cannot be read. */
+    /** The input violates the protocol or cannot be read. */
     MALFORMED,
-    /** It is larger than allowed. */
+    /** The input exceeds a size limit. */
     TOO_LARGE,
-    /** There is more of it than allowed. */
+    /** A count or rate limit was exceeded. */
     TOO_MANY,
-    /** It did not come in time. */
+    /** The expected input did not arrive in time. */
     TOO_LATE,
-    /** It comes from a browser: it has an {@code Origin}. */
+    /** The request has an {@code Origin} header, so it comes from a browser. */
     ORIGIN,
-    /** The other end does not know the secret. */
+    /** The remote end does not know the secret. */
     SECRET,
-    /** It is of another cluster. */
+    /** The remote end belongs to a different cluster. */
     CLUSTER,
-    /** It speaks no version that is spoken here. */
+    /** The remote end supports none of this instance's protocol versions. */
     VERSION,
-    /** Its clock is too far off. */
+    /** The clock of the remote end differs too much. */
     CLOCK,
-    /** It is not who it should be, or another process of the same node is connected. */
+    /** The remote end has an unexpected identity, or another process with the same node id is connected. */
     IDENTITY,
-    /** There is no such destination. */
+    /** The destination does not exist. */
     DESTINATION
 }

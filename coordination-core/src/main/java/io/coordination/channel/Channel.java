@@ -5,66 +5,80 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Carries messages between the processes of a cluster. A message may be lost, may come twice after a link broke, and may overtake messages
- * of another lane. Within one lane of one link the order is kept.
+ * Transports messages between the processes of a cluster. A message may be lost, may be duplicated after a link breaks,
+ * and may overtake messages in another lane. Order is preserved within one lane of one link.
  *
- * <p>Threads: any. Blocking: never. Failure: a message that cannot be sent is lost, and counted.
+ * <p>Thread-safe and non-blocking. A message that cannot be sent is dropped and counted.
  */
 public interface Channel {
 
-    /** {@return whether the message was taken: the node is linked, and the lane has room} It may still be lost. */
+    /**
+     * {@return whether the message was accepted, which requires a link to the instance and capacity in the lane} An
+     * accepted message may still be lost.
+     */
     boolean send(String node, Lane lane, Destination destination, Body body);
 
     /**
-     * Sets the receiver of messages for a destination.
+     * Registers the receiver of messages for a destination.
      *
-     * @throws IllegalStateException if there is one already
+     * @throws IllegalStateException if the destination already has a receiver
      */
     void receive(Destination destination, Receiver receiver);
 
     /**
-     * {@return whether a linked node had a receiver for a destination when its link opened} Without one it warns of a message. Releases 0.1 and 0.2 do not name their
-     * receivers, so ask only for a destination that they do not have. By default true.
+     * {@return whether a linked instance had a receiver for a destination when its link opened} An instance logs a
+     * warning if it has no receiver for a message. Versions 0.1 and 0.2 do not announce their receivers, so use this
+     * method only for destinations that those versions do not have. The default implementation returns true.
      */
     default boolean hasReceiver(String node, Destination destination) {
         return true;
     }
 
-    /** Tells the watcher of each change of a member from now on, one after another. It must not block or throw. */
+    /**
+     * Notifies the watcher of all subsequent member changes, one at a time. The watcher must not block or throw
+     * exceptions.
+     */
     Subscription watch(Consumer<? super MemberChange> watcher);
 
-    /** {@return the other nodes that are configured or have been linked of late, by node id} */
+    /** {@return the other instances that are configured or were linked recently, sorted by node id} */
     List<Member> members();
 
-    /** {@return whether members are discovered} Then a process without members is alone, and need not wait for others. */
+    /**
+     * {@return whether members are discovered} If so, an instance without members is alone and need not wait for
+     * others.
+     */
     default boolean discovers() {
         return false;
     }
 
     /**
-     * {@return whether this process has looked for the other nodes, and none seems to run} It is false while a link is open or is being opened, and by default.
-     * Takes no lock.
+     * {@return whether this instance has searched for other instances and none appears to be running} Returns false
+     * while a link is open or opening, and by default. Does not acquire any lock.
      */
     default boolean isAlone() {
         return false;
     }
 
     /**
-     * Takes messages.
+     * Receives messages.
      *
-     * <p>Threads: one at a time for each linked process, different ones at once. Must not block.
+     * <p>Calls are sequential for each linked process, but may be concurrent for different processes. Implementations
+     * must not block.
      */
     @FunctionalInterface
     interface Receiver {
 
-        /** Takes a message. If it throws {@link MalformedMessageException}, that is counted, and the message is dropped. */
+        /**
+         * Receives a message. If this method throws {@link MalformedMessageException}, the failure is counted and the
+         * message is dropped.
+         */
         void received(ProcessId from, Body body) throws MalformedMessageException;
     }
 
-    /** Takes all messages that came at once in one call, which can be faster. */
+    /** Receives all messages that arrived together in a single call, which can be faster. */
     interface BulkReceiver extends Receiver {
 
-        /** Takes messages, in their order, and passes on the errors of malformed ones. */
+        /** Receives messages in order, and reports each malformed message to the given callback. */
         void received(ProcessId from, List<Body> bodies, Consumer<? super MalformedMessageException> malformed);
     }
 

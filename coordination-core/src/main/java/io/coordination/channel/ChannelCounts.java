@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts events of links and messages since the start. Safe for any thread. */
+/** Counts link and message events since startup. Thread-safe. */
 public final class ChannelCounts {
 
     private final Map<Enum<?>, LongAdder> counts = new ConcurrentHashMap<>();
@@ -13,22 +13,22 @@ public final class ChannelCounts {
 
     ChannelCounts() {}
 
-    /** {@return how many links and pipes this process has refused for this cause} */
+    /** {@return the number of links and pipes that this instance has refused for the given cause} */
     public long refused(Cause cause) {
         return count(cause).sum();
     }
 
-    /** {@return how many messages this process did not send, because there was no link or no room in this lane} */
+    /** {@return the number of messages in the given lane that were dropped because there was no link or no capacity} */
     public long dropped(Lane lane) {
         return count(lane).sum();
     }
 
-    /** {@return how many links came up} */
+    /** {@return the number of links that were established} */
     public long opened() {
         return opened.sum();
     }
 
-    /** {@return how often another node was dialed in vain} */
+    /** {@return the number of failed attempts to dial another instance} */
     public long dialFailures() {
         return dialFailures.sum();
     }

@@ -5,10 +5,11 @@ import java.net.URI;
 import java.util.List;
 
 /**
- * Another process that was found while this one runs.
+ * Another process that was discovered at runtime.
  *
- * @param addresses to be tried in this order; one with the scheme {@link #STORE} only while no other one works
- * @param secret both ends prove that they know it
+ * @param addresses the addresses to try, in order. An address with the scheme {@link #STORE} is used only while no
+ *     other address works
+ * @param secret the secret that both ends must prove they know
  */
 public record Contact(ProcessId process, List<URI> addresses, Secret secret, Encryption encryption) {
 
@@ -19,7 +20,7 @@ public record Contact(ProcessId process, List<URI> addresses, Secret secret, Enc
         addresses = List.copyOf(addresses);
     }
 
-    /** A contact whose messages are encrypted with a secret that only this process and that one know. */
+    /** Creates a contact whose messages are encrypted with a secret known only to the two processes. */
     public Contact(ProcessId process, List<URI> addresses, Secret secret) {
         this(process, addresses, secret, new Encryption.SharedSecret());
     }

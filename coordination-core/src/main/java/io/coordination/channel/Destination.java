@@ -3,9 +3,9 @@ package io.coordination.channel;
 import java.util.regex.Pattern;
 
 /**
- * The name of the receiver that a message is for.
+ * The name of the receiver to which a message is addressed.
  *
- * @param name lower case letters, digits and hyphens, 1 to 32 characters
+ * @param name 1 to 32 lowercase letters, digits and hyphens
  */
 public record Destination(String name) {
 
@@ -13,7 +13,7 @@ public record Destination(String name) {
 
     public Destination {
         if (!SHAPE.matcher(name).matches()) {
-            throw new IllegalArgumentException("A destination has 1 to 32 lower case letters, digits and hyphens.");
+            throw new IllegalArgumentException("A destination must consist of 1 to 32 lowercase letters, digits and hyphens.");
         }
     }
 

@@ -2,26 +2,30 @@ package io.coordination.channel;
 
 import io.coordination.tls.TlsPeer;
 
-/** How the links with a {@link Contact} are encrypted. The contact decides this, and nothing that comes over the network can change it. */
+/**
+ * Specifies how the links to a {@link Contact} are encrypted. This is determined by the contact alone and cannot be
+ * changed by network input.
+ */
 public sealed interface Encryption {
 
     /** TLS 1.3 with pinned keys. */
     record Tls(TlsPeer peer) implements Encryption {}
 
     /**
-     * The cipher of release 0.2, for a copy of that release. The link is refused if the other end says that it knows TLS.
+     * The cipher of version 0.2, for an instance running that version. The link is refused if the remote end announces
+     * TLS support.
      *
      * @param needsCertificates whether the link must use a connection with mutual TLS
      */
     record Legacy(boolean needsCertificates) implements Encryption {}
 
-    /** The cipher of release 0.2, for a program that makes its own contacts and secrets. */
+    /** The cipher of version 0.2, for a program that creates its own contacts and secrets. */
     record SharedSecret() implements Encryption {}
 
     /**
-     * There must be no link.
+     * No link may be established.
      *
-     * @param reason for people
+     * @param reason a human-readable explanation
      */
     record Impossible(String reason) implements Encryption {}
 }

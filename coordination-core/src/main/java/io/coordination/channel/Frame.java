@@ -3,19 +3,20 @@ package io.coordination.channel;
 import java.util.Objects;
 
 /**
- * A frame of the protocol of links. The dialer sends {@link Hello}, the acceptor {@link Welcome}, the dialer {@link Proof}, and with
- * {@link Accepted} the link is up. Either end may send {@link Refused} at any time, and then closes.
+ * A frame of the link protocol. The dialer sends {@link Hello}, the acceptor replies with {@link Welcome}, the dialer
+ * sends {@link Proof}, and {@link Accepted} establishes the link. Either end may send {@link Refused} at any time and
+ * then close the link.
  */
 public sealed interface Frame {
 
-    /** The dialer greets. */
+    /** The dialer's greeting. */
     record Hello(Greeting greeting) implements Frame {
         public Hello {
             Objects.requireNonNull(greeting, "greeting");
         }
     }
 
-    /** The acceptor greets, and proves that it knows the secret. Without a secret the proof is empty. */
+    /** The acceptor's greeting, with its proof that it knows the secret. The proof is empty if there is no secret. */
     record Welcome(Greeting greeting, String proof) implements Frame {
         public Welcome {
             Objects.requireNonNull(greeting, "greeting");
@@ -23,45 +24,48 @@ public sealed interface Frame {
         }
     }
 
-    /** The dialer proves that it knows the secret. Without a secret the proof is empty. */
+    /** The dialer's proof that it knows the secret. The proof is empty if there is no secret. */
     record Proof(String proof) implements Frame {
         public Proof {
             Objects.requireNonNull(proof, "proof");
         }
     }
 
-    /** The acceptor believes the dialer: messages may follow, both ways. */
+    /** The acceptor has authenticated the dialer, and messages may now flow in both directions. */
     record Accepted() implements Frame {}
 
-    /** This end closes the link, for this reason, in words. */
+    /** The sender is closing the link for the given human-readable reason. */
     record Refused(String reason) implements Frame {
         public Refused {
             Objects.requireNonNull(reason, "reason");
         }
     }
 
-    /** A message for a receiver at the other end. Data is numbered from 1, and acknowledged. Control has the number 0. */
+    /**
+     * A message for a receiver at the remote end. Data messages are numbered from 1 and acknowledged. Control messages
+     * have the number 0.
+     */
     record Message(long number, Destination destination, Body body) implements Frame {
         public Message {
             Objects.requireNonNull(destination, "destination");
             if (number < 0) {
-                throw new IllegalArgumentException("A message number is not negative, but was " + number + ".");
+                throw new IllegalArgumentException("A message number must not be negative, but was " + number + ".");
             }
             Objects.requireNonNull(body, "body");
         }
 
-        /** {@return which queue it took} */
+        /** {@return the lane of this message} */
         public Lane lane() {
             return number == 0 ? Lane.CONTROL : Lane.DATA;
         }
     }
 
-    /** All data up to this number has been taken. */
+    /** Acknowledges all data messages up to this number. */
     record Acknowledged(long number) implements Frame {}
 
-    /** Asks for a {@link Pong}. The stamp is of the monotonic clock of the sender. */
+    /** Requests a {@link Pong}. The stamp comes from the sender's monotonic clock. */
     record Ping(long stamp) implements Frame {}
 
-    /** Answers a {@link Ping} with its stamp and the wall clock of the sender. */
+    /** The response to a {@link Ping}, with the ping's stamp and the responder's wall-clock time. */
     record Pong(long echo, long wallMicros) implements Frame {}
 }

@@ -6,15 +6,21 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Frames of a link as bytes, for TLS and for pipes through the store; see {@code docs/wire.md}. Internal. */
+/**
+ * Encodes and decodes link frames, for TLS and for pipes through the store; see {@code docs/wire.md}. For internal use
+ * only.
+ */
 public final class FrameBytes extends WireReader {
-    /** The maximum length of a group of frames. A link writes less at once. */
+    /** The maximum length of a group of frames. A single write of a link is always smaller. */
     public static final int LONGEST = 512 << 10;
 
-    /** A link writes fewer at once. Without this bound, each byte could become an object. */
+    /**
+     * A single write of a link always has fewer frames. Without this limit, each byte of input could allocate an
+     * object.
+     */
     private static final int MAXIMUM_FRAMES = 4_096;
 
-    /** Kind, number, destination and length of a message fit. */
+    /** Enough for the kind, number, destination and length of a message. */
     private static final int HEAD_BYTES = 48;
 
     private static final int LONGEST_TEXT = 8_192;
@@ -28,14 +34,17 @@ public final class FrameBytes extends WireReader {
     private static final int PING = 7;
     private static final int PONG = 8;
 
-    /** The destination of the previous message, which the next one probably has too. */
+    /** The destination of the previous message, which the next message is likely to share. */
     private @Nullable Destination last;
 
     private FrameBytes(byte[] bytes, int offset, int length) {
         super(bytes, offset, length);
     }
 
-    /** {@return the index after the last frame that fits into about so many bytes with the first} The first always fits. */
+    /**
+     * {@return the end index, exclusive, of the group that starts at {@code first} and fits into roughly the given
+     * number of bytes} The first frame is always included.
+     */
     public static int endOfGroup(List<Frame> frames, int first, int maximumBytes) {
         int end = first;
         for (int bytes = 0; end < frames.size(); end++) {
@@ -50,7 +59,7 @@ public final class FrameBytes extends WireReader {
         return end;
     }
 
-    /** {@return the bytes of these frames} */
+    /** {@return the encoded frames} */
     public static byte[] write(List<Frame> frames) {
         WireWriter to = new WireWriter(LONGEST);
         frames.forEach(frame -> write(frame, to));
@@ -99,7 +108,7 @@ public final class FrameBytes extends WireReader {
         });
     }
 
-    /** {@return the frames in this part of an array} Their bodies are not copied. */
+    /** {@return the frames decoded from the given slice of an array} Their bodies are not copied. */
     public static List<Frame> read(byte[] bytes, int offset, int length) throws MalformedMessageException {
         FrameBytes from = new FrameBytes(bytes, offset, length);
         List<Frame> frames = new ArrayList<>();

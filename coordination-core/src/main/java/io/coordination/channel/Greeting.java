@@ -8,16 +8,16 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The first thing that one end of a link says: named fields about itself. All are kept as they came, because proofs cover also fields of
- * later versions.
+ * The first thing that each end of a link sends: named fields that describe the sender. All fields are preserved as
+ * received, because proofs also cover fields added by later versions.
  *
- * @param fields sorted by name; names and values without control characters
+ * @param fields the fields, sorted by name; names and values must not contain control characters
  */
 public record Greeting(SortedMap<String, String> fields) {
 
     public static final int MOST_FIELDS = 32;
 
-    /** The most characters of a name or value. */
+    /** The maximum length of a field name or value. */
     public static final int LONGEST_FIELD = 1_024;
 
     static final String CLUSTER = "cluster";
@@ -36,13 +36,13 @@ public record Greeting(SortedMap<String, String> fields) {
         fields = Collections.unmodifiableSortedMap(new TreeMap<>(fields));
         if (fields.size() > MOST_FIELDS) {
             throw new IllegalArgumentException(
-                    "A greeting has at most " + MOST_FIELDS + " fields, but there were " + fields.size() + ".");
+                    "A greeting must have at most " + MOST_FIELDS + " fields, but had " + fields.size() + ".");
         }
         fields.keySet().forEach(Greeting::requireFine);
         fields.values().forEach(Greeting::requireFine);
     }
 
-    /** {@return a greeting of these fields, in any order} */
+    /** {@return a greeting with the given fields, which may be in any order} */
     public static Greeting of(Map<String, String> fields) {
         return new Greeting(new TreeMap<>(fields));
     }
@@ -50,7 +50,7 @@ public record Greeting(SortedMap<String, String> fields) {
     private static void requireFine(String text) {
         if (text.length() > LONGEST_FIELD || text.chars().anyMatch(Character::isISOControl)) {
             throw new IllegalArgumentException(
-                    "A field of a greeting has at most " + LONGEST_FIELD + " characters and no control characters.");
+                    "A greeting field must have at most " + LONGEST_FIELD + " characters and no control characters.");
         }
     }
 

@@ -15,12 +15,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that the other end of a pipe belongs to this cluster. Each proof covers both greetings, and so a random number of the other end: a
- * proof of one pipe is invalid on another.
+ * Verifies that the remote end of a pipe belongs to this cluster. Each proof covers both greetings, and therefore a
+ * nonce from the other end, so a proof for one pipe is invalid on any other.
  */
 final class Handshake {
 
-    /** So many names fit into one field of a greeting. */
+    /** The number of receiver names that fit into one greeting field. */
     private static final int MAXIMUM_RECEIVERS = 31;
 
     private final LinkIdentity own;
@@ -31,7 +31,7 @@ final class Handshake {
     private @Nullable ProcessId other;
     private @Nullable Secret secret;
 
-    /** Null between listed nodes. */
+    /** The discovered contact, or null for a link between listed instances. */
     private @Nullable Contact contact;
 
     private boolean isCertified;
@@ -45,14 +45,13 @@ final class Handshake {
         this.secret = own.secret();
     }
 
-    /** Refuses a pipe without certificates if there is no secret either. */
+    /** Refuses a pipe that has neither certificates nor a secret. */
     void requireProvable(boolean certified) throws LinkRefusedException {
         isCertified = certified;
         if (secret == null && own.contacts() == null && !certified) {
             throw new LinkRefusedException(
                     Cause.SECRET,
-                    "it showed no certificate, and there is no secret. Set coordination.peers.secret,"
-                            + " or coordination.peers.ssl.bundle and addresses that begin with wss.");
+                    "it presented no certificate, and no secret is configured." + " Set coordination.peers.secret, or set coordination.peers.ssl.bundle and use wss" + " addresses.");
         }
     }
 
@@ -75,8 +74,7 @@ final class Handshake {
         if (!process().nodeId().equals(expected)) {
             throw new LinkRefusedException(
                     Cause.IDENTITY,
-                    "it is " + process().nodeId() + " and not " + expected
-                            + ". Give each node its own address in coordination.peers.members.");
+                    "it is " + process().nodeId() + " and not " + expected + ". Give each instance its own address in coordination.peers.members.");
         }
         requireContact(acceptor);
         requireClock(acceptor, greeted, now);
@@ -85,7 +83,7 @@ final class Handshake {
 
     Frame.Welcome answer(Frame.Hello hello, Moment now) throws LinkRefusedException {
         dialer = hello.greeting();
-        // Refused before the proof: nothing of this is secret, and the reason helps to correct the configuration
+        // Refuse before checking the proof: none of this is secret, and the reason helps to fix the configuration
         learn(dialer);
         requireClock(dialer, null, now);
         if (own.contacts() != null) {
@@ -100,13 +98,13 @@ final class Handshake {
     private void acceptDiscovered(Greeting hello) throws LinkRefusedException {
         String to = hello.fields().getOrDefault(Greeting.TO, "a listed member");
         if (!to.equals(own.self().toString())) {
-            String reason = process() + " looks for " + to + " at an address that belongs to " + own.self() + " now.";
-            // The dialer has not heard of a restart yet
+            String reason = process() + " expected " + to + " at an address that now belongs to " + own.self() + ".";
+            // The dialer has not learned of a restart yet
             throw to.startsWith(node + "/")
                     ? LinkRefusedException.forNow(reason)
                     : new LinkRefusedException(
                             Cause.IDENTITY,
-                            reason + " If this goes on, give each instance its own coordination.peers.advertise.");
+                            reason + " If this persists, give each instance its own" + " coordination.peers.advertise.");
         }
         rank = hello.required(Greeting.RANK, Integer::valueOf);
         find(process());
@@ -124,14 +122,13 @@ final class Handshake {
                 && !isCertified) {
             throw new LinkRefusedException(
                     Cause.SECRET,
-                    "release 0.2 shows its certificate only on direct links with coordination.peers.ssl.bundle."
-                            + " Set coordination.peers.ssl.legacy-cipher=true during the update.");
+                    "version 0.2 presents its certificate only on direct links with" + " coordination.peers.ssl.bundle. Set coordination.peers.ssl.legacy-cipher=true" + " during the update.");
         }
         contact = found;
         secret = found.secret();
     }
 
-    /** Refuses a greeting that contradicts the registration of the other end. */
+    /** Refuses a greeting that contradicts the registration of the remote end. */
     private void requireContact(Greeting theirs) throws LinkRefusedException {
         if (contact != null && !contact.process().equals(process())) {
             throw new LinkRefusedException(
@@ -139,7 +136,7 @@ final class Handshake {
         } else if (isLegacy() && theirs.fields().containsKey(Greeting.TLS)) {
             throw new LinkRefusedException(
                     Cause.SECRET,
-                    "it knows TLS, but its registration has no key for TLS. Find out who has changed it in the store.");
+                    "it supports TLS, but its registration has no TLS key." + " Find out who changed the registration in the store.");
         }
     }
 
@@ -147,14 +144,14 @@ final class Handshake {
         return contact != null && contact.encryption() instanceof Encryption.Legacy;
     }
 
-    /** The cipher from the hello on. */
+    /** Returns the cipher to use after the hello. */
     LinkCipher cipherAfterHello(Role role) throws LinkRefusedException {
         return contact != null && contact.encryption() instanceof Encryption.Tls tls
                 ? new TlsCipher(tls.peer(), role, isCertified)
                 : LinkCipher.NONE;
     }
 
-    /** The cipher from the acceptance on. */
+    /** Returns the cipher to use once the link has been accepted. */
     LinkCipher cipherAfterAcceptance(Role role, LinkCipher before) {
         return contact == null || contact.encryption() instanceof Encryption.Tls
                 ? before
@@ -178,7 +175,7 @@ final class Handshake {
         return own.group().equals(Objects.requireNonNull(theirs).fields().get(Greeting.GROUP));
     }
 
-    /** The names of the destinations for which the other end has a receiver. */
+    /** Returns the names of the destinations for which the remote end has a receiver. */
     List<String> receivers() {
         return List.of(Objects.requireNonNull(theirs)
                 .fields()
@@ -206,7 +203,7 @@ final class Handshake {
                             .collect(Collectors.joining(",")));
         }
         if (isLegacy()) {
-            // Release 0.2 ignores this. The proofs cover it, so two newer copies notice if they are made to use the
+            // Version 0.2 ignores this field. The proofs cover it, so two newer instances detect a downgrade to the
             // legacy cipher.
             fields.put(Greeting.TLS, "1.3");
         }
@@ -224,10 +221,7 @@ final class Handshake {
         if (!cluster.equals(own.cluster())) {
             throw new LinkRefusedException(
                     Cause.CLUSTER,
-                    "it is of cluster \"" + cluster + "\", and " + node + " of \"" + own.cluster()
-                            + (own.contacts() != null
-                                    ? "\". The address belongs to another application now. If this goes on, check coordination.peers.advertise."
-                                    : "\". Give all instances the same coordination.peers.cluster, or this one other members."));
+                    "it belongs to cluster \"" + cluster + "\", but " + node + " belongs to \"" + own.cluster() + (own.contacts() != null ? "\". The address now belongs to another application." + " If this persists, check coordination.peers.advertise." : "\". Give all instances the same coordination.peers.cluster, or change the members" + " of this instance."));
         }
         other = theirs.process();
         theirs.required(Greeting.NONCE);
@@ -235,8 +229,7 @@ final class Handshake {
         if (process().nodeId().equals(node)) {
             throw new LinkRefusedException(
                     Cause.IDENTITY,
-                    "both ends are " + node + ", as " + process() + " and " + own.self()
-                            + ". Give each instance its own coordination.node-id, and each node its own address.");
+                    "both ends are " + node + ", as " + process() + " and " + own.self() + ". Give each instance its own coordination.node-id and its own address.");
         }
     }
 
@@ -250,13 +243,15 @@ final class Handshake {
         if (highest.isEmpty()) {
             throw new LinkRefusedException(
                     Cause.VERSION,
-                    "it speaks versions " + theirs.required(Greeting.VERSIONS) + " of the protocol, and " + node
-                            + " speaks " + own.versions() + ". Update one release after another.");
+                    "it supports protocol versions " + theirs.required(Greeting.VERSIONS) + ", but " + node + " supports " + own.versions() + ". Update one release at a time.");
         }
         return highest.getAsInt();
     }
 
-    /** @param asked when the other end was asked for its clock; null if it was not. Then only a clock that is ahead is found. */
+    /**
+     * @param requestedAt the time at which the remote clock was requested, or null if it was not, in which case only a
+     *     clock that is ahead can be detected
+     */
     private void requireClock(Greeting theirs, @Nullable Moment asked, Moment now) throws LinkRefusedException {
         long clock = theirs.required(Greeting.CLOCK, Long::valueOf);
         long ahead = clock - now.micros();
@@ -265,14 +260,11 @@ final class Handshake {
         if (Math.max(ahead, behind) > most) {
             throw new LinkRefusedException(
                     Cause.CLOCK,
-                    "its clock is " + Math.max(ahead, behind) / 1_000 + (ahead > behind ? " ms ahead of" : " ms behind")
-                            + " that of " + node + ", and " + most / 1_000
-                            + " ms are allowed. Synchronise the clocks of the machines"
-                            + " (NTP), or raise coordination.peers.max-clock-difference on all instances.");
+                    "its clock is " + Math.max(ahead, behind) / 1_000 + (ahead > behind ? " ms ahead of" : " ms behind") + " that of " + node + ", but only " + most / 1_000 + " ms are allowed. Synchronize the clocks of the machines (NTP), or raise" + " coordination.peers.max-clock-difference on all instances.");
         }
     }
 
-    /** Empty if there is no secret. */
+    /** Returns the proof for a role, or an empty string if there is no secret. */
     private String proof(Role whose) {
         Greeting hello = Objects.requireNonNull(dialer);
         Greeting welcome = Objects.requireNonNull(acceptor);
@@ -280,7 +272,7 @@ final class Handshake {
     }
 
     private void require(String proof, Role whose) throws LinkRefusedException {
-        // Takes the same time for every wrong proof
+        // Compare in constant time
         if (secret != null && !MessageDigest.isEqual(proof(whose).getBytes(UTF_8), proof.getBytes(UTF_8))) {
             throw new LinkRefusedException(
                     Cause.SECRET,

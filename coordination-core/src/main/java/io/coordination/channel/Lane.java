@@ -1,9 +1,11 @@
 package io.coordination.channel;
 
-/** Which of two queues of a link a message takes. */
+/** Selects one of the two message queues of a link. */
 public enum Lane {
-    /** Small and urgent, such as votes and pings. Goes before all data that waits. */
+    /** Small, urgent messages such as votes and pings. They are sent before any queued data. */
     CONTROL,
-    /** Everything else. Only so much is under way at a time that control is never behind much of it. */
+    /**
+     * All other messages. The amount of data in flight is limited, so that control messages are never delayed for long.
+     */
     DATA
 }

@@ -11,8 +11,9 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The cipher of release 0.2, which links with its copies need during an update. It encrypts the bodies of messages with AES-GCM, and
- * leaves all other frames unprotected. The nonce counts the messages, so the receiver notices one that is changed, repeated or left out.
+ * The cipher of version 0.2, needed for links to instances of that version during an update. It encrypts message bodies
+ * with AES-GCM and leaves all other frames unprotected. The nonce is a message counter, so the receiver detects a
+ * message that was modified, replayed or omitted.
  */
 final class LegacyCipher implements LinkCipher {
     private static final int TAG_BYTES = 16;
@@ -59,7 +60,7 @@ final class LegacyCipher implements LinkCipher {
             try {
                 cipher = Cipher.getInstance("AES/GCM/NoPadding");
             } catch (GeneralSecurityException e) {
-                throw new LinkException("This Java runtime has no AES-GCM, which links need. Use another.", e);
+                throw new LinkException("This Java runtime does not provide AES-GCM, which links require." + " Use a different runtime.", e);
             }
         }
 

@@ -9,37 +9,38 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The protocol of one end of a link, from the opening of its pipe to its end. Pure: time comes in with every event, {@link #next} returns
- * the frames to write, and {@link #due} the time of the next {@link #tick}. Not safe for several threads.
+ * The protocol state machine for one end of a link, from the opening of its pipe until it ends. It performs no I/O: the
+ * time is passed in with every event, {@link #next} returns the frames to write, and {@link #due} returns the time of
+ * the next {@link #tick}. Not thread-safe.
  */
 final class Link {
 
     private static final long NANOS_PER_MICRO = 1_000;
     private static final double NANOS_PER_SECOND = 1_000_000_000;
 
-    /** After so many wrong clocks in a row the link is refused. */
+    /** The link is refused after this many consecutive measurements of an excessive clock difference. */
     private static final int STRIKES = 3;
 
-    /** Called within a step of the link. */
+    /** Called synchronously while the link processes an event. */
     interface Listener {
 
         /**
-         * Both ends have proved who they are.
+         * Called when both ends have been authenticated.
          *
-         * @throws LinkRefusedException if this process is linked with another process of that node
+         * @throws LinkRefusedException if this instance is already linked to another process with the same node id
          */
         void admit(ProcessId process) throws LinkRefusedException;
 
-        /** Messages can be sent. */
+        /** Called when messages can be sent. */
         void up();
 
         void messages(List<Frame.Message> messages);
 
         /**
-         * The link is over.
+         * Called when the link has ended.
          *
-         * @param cause null if the other end said nothing wrong
-         * @param said whether one of the ends said that it leaves
+         * @param cause the reason category, or null if the remote end sent nothing invalid
+         * @param announced whether either end announced that it was closing the link
          */
         void ended(@Nullable Cause cause, String reason, boolean said);
     }
@@ -61,7 +62,7 @@ final class Link {
     private long deadline;
     private long nextPing;
 
-    /** When the last frame came that the cipher has let through. */
+    /** The time of the last frame that the cipher accepted. */
     long lastHeard;
 
     private long lastCounted;
@@ -71,7 +72,7 @@ final class Link {
     private @Nullable Duration roundTrip;
     private @Nullable Duration clockDifference;
 
-    /** @param dialed the node that this end dials; empty if the other end dials */
+    /** @param dialed the node id that this end dials, or an empty string if the remote end dials */
     Link(String dialed, LinkIdentity own, Listener listener, Moment now) {
         this.dialed = dialed;
         this.listener = listener;
@@ -98,7 +99,7 @@ final class Link {
         }
     }
 
-    /** @param frames that came at once; they count as one frame of those that are allowed in a second */
+    /** @param frames the frames that arrived together, which count as one frame towards the rate limit */
     void received(List<Frame> frames, Moment now) {
         if (state == LinkState.CLOSED) {
             return;
@@ -117,13 +118,16 @@ final class Link {
         }
     }
 
-    /** A token bucket (ITU-T I.371): so many frames in a second, and as many at once after a quiet second. */
+    /**
+     * A token bucket (ITU-T I.371) that limits the frames per second, and allows a burst of the same size after an idle
+     * second.
+     */
     private void countFrame(Moment now) throws LinkRefusedException {
         double seconds = Math.max(0, now.nanos() - lastCounted) / NANOS_PER_SECOND;
         framesLeft = Math.min(LinkLimits.FRAMES_PER_SECOND, framesLeft + seconds * LinkLimits.FRAMES_PER_SECOND) - 1;
         if (framesLeft < 0) {
             throw new LinkRefusedException(
-                    Cause.TOO_MANY, "it said more than " + LinkLimits.FRAMES_PER_SECOND + " frames in a second.");
+                    Cause.TOO_MANY, "it sent more than " + LinkLimits.FRAMES_PER_SECOND + " frames in a second.");
         }
         lastCounted = now.nanos();
     }
@@ -143,7 +147,7 @@ final class Link {
             timedOut();
         } else if (state == LinkState.UP) {
             if (now.nanos() - lastHeard >= LinkLimits.GONE_AFTER.toNanos()) {
-                end(null, "nothing was heard of it for " + LinkLimits.GONE_AFTER.toSeconds() + " s.", false);
+                end(null, "nothing was received from it for " + LinkLimits.GONE_AFTER.toSeconds() + " s.", false);
             } else if (now.nanos() >= nextPing) {
                 nextPing = now.nanos() + LinkLimits.PING_INTERVAL.toNanos();
                 out.ping = new Frame.Ping(now.nanos());
@@ -156,17 +160,16 @@ final class Link {
         if (state == LinkState.OPENING && !dialed.isEmpty()) {
             end(
                     null,
-                    "its address did not answer" + within
-                            + ": check that the instance runs, and the firewalls in between.",
+                    "its address did not respond" + within + ": check that the instance is running and that no firewall blocks it.",
                     false);
         } else if (state == LinkState.GREETED && handshake.isWithDiscovered()) {
-            end(null, "it did not answer" + within + ".", false);
+            end(null, "it did not respond" + within + ".", false);
         } else {
-            refuse(new LinkRefusedException(Cause.TOO_LATE, "it did not show who it is" + within + "."));
+            refuse(new LinkRefusedException(Cause.TOO_LATE, "it did not authenticate" + within + "."));
         }
     }
 
-    /** Says whether the message was taken. */
+    /** Returns whether the message was accepted. */
     boolean offer(Lane lane, Destination destination, Body body) {
         return state == LinkState.UP && body.length() <= cipher.longestBody() && out.offer(lane, destination, body);
     }
@@ -215,7 +218,7 @@ final class Link {
         if (!state.allows(frame)) {
             throw new LinkRefusedException(
                     Cause.MALFORMED,
-                    "it said " + frame.getClass().getSimpleName() + " where a link is " + state.name() + ".");
+                    "it sent " + frame.getClass().getSimpleName() + " while the link was " + state.name() + ".");
         }
         if (frame instanceof Frame.Message message) {
             messages.add(message);
@@ -228,7 +231,7 @@ final class Link {
             answered(pong, now);
         } else if (frame instanceof Frame.Acknowledged acknowledged) {
             if (!out.acknowledgedTo(acknowledged.number())) {
-                throw new LinkRefusedException(Cause.MALFORMED, "it acknowledged what was not sent.");
+                throw new LinkRefusedException(Cause.MALFORMED, "it acknowledged a message that was never sent.");
             }
         } else if (frame instanceof Frame.Hello hello) {
             out.say(handshake.answer(hello, now));
@@ -260,7 +263,7 @@ final class Link {
     private void answered(Frame.Pong pong, Moment now) throws LinkRefusedException {
         long trip = now.nanos() - pong.echo();
         if (trip < 0) {
-            throw new LinkRefusedException(Cause.MALFORMED, "it answered a ping that was not sent.");
+            throw new LinkRefusedException(Cause.MALFORMED, "it responded to a ping that was never sent.");
         }
         roundTrip = Duration.ofNanos(trip);
         long ahead = (pong.wallMicros() - now.micros()) * NANOS_PER_MICRO + trip / 2;
@@ -269,9 +272,7 @@ final class Link {
         if (strikes >= STRIKES) {
             throw new LinkRefusedException(
                     Cause.CLOCK,
-                    "its clock has come to be " + ahead / 1_000_000 + " ms ahead, and "
-                            + maxClockDifference.toMillis()
-                            + " ms are allowed either way. Synchronise the clocks of the machines (NTP).");
+                    "its clock has drifted to " + ahead / 1_000_000 + " ms ahead, but only " + maxClockDifference.toMillis() + " ms are allowed in either direction. Synchronize the clocks of the machines (NTP).");
         }
     }
 
