@@ -2,10 +2,10 @@ package io.coordination.channel;
 
 import java.util.List;
 
-/** Stands between the frames of a link and those of its pipe. Not safe for several threads. */
+/** Encrypts and decrypts frames between a link and its pipe. Not thread-safe. */
 interface LinkCipher {
 
-    /** For listed nodes, whose pipes have TLS if the operator configures it. */
+    /** No encryption. Used for listed instances, whose pipes use TLS if the operator configures it. */
     LinkCipher NONE = new LinkCipher() {
         @Override
         public List<Frame> encrypt(List<Frame> frames) {
@@ -18,10 +18,10 @@ interface LinkCipher {
         }
     };
 
-    /** {@return the frames to write} The cipher may have frames of its own, even if the link has none. */
+    /** {@return the frames to write} The cipher may add its own frames, even if the link has none to send. */
     List<Frame> encrypt(List<Frame> frames) throws LinkRefusedException;
 
-    /** {@return the frames for the link, perhaps none} */
+    /** {@return the decrypted frames for the link, possibly none} */
     List<Frame> decrypt(Frame frame) throws LinkRefusedException;
 
     /** {@return the maximum length of a body} */

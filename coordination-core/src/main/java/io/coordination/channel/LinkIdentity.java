@@ -8,14 +8,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The identity and settings with which this process opens its links and checks the other end.
+ * The identity and settings that this process uses to open links and verify the remote end.
  *
- * @param group a fingerprint of what instances need in common to share leases; processes of different groups link as well
- * @param secret null if certificates prove who may link
- * @param versions of the protocol, the highest last
- * @param nonces random texts, never the same twice
- * @param contacts finds discovered processes, whose secrets replace {@code secret}; null if nodes are listed
- * @param route on which this end dials; null if the other end dials
+ * @param group a fingerprint of the settings that instances must have in common to share leases; processes of different
+ *     groups still link
+ * @param secret null if certificates are used for authentication
+ * @param versions the supported protocol versions, highest last
+ * @param nonces supplies random strings that never repeat
+ * @param contacts looks up discovered processes, whose secrets replace {@code secret}; null if the instances are listed
+ * @param route the route that this end dials; null if the remote end dials
  * @param receivers the destinations for which this end has a receiver
  */
 record LinkIdentity(

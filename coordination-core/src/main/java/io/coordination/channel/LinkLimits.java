@@ -2,7 +2,7 @@ package io.coordination.channel;
 
 import java.time.Duration;
 
-/** The times and bounds of links. The safety of locks does not depend on them. */
+/** Timeouts and limits for links. The safety of locks does not depend on them. */
 final class LinkLimits {
 
     static final Duration HANDSHAKE = Duration.ofSeconds(5);
@@ -11,41 +11,47 @@ final class LinkLimits {
     static final Duration SUSPECTED_AFTER = Duration.ofSeconds(3);
     static final Duration GONE_AFTER = Duration.ofSeconds(10);
 
-    /** Before a node is dialed again. The pause doubles with each failure. */
+    /** The delay before an instance is dialed again. It doubles with each failure. */
     static final Duration FIRST_RETRY = Duration.ofMillis(100);
 
     static final Duration LONGEST_RETRY = Duration.ofSeconds(3);
-    /** As {@link #LONGEST_RETRY}, for a worker without any link. A voter that starts looks for others for a second. */
+    /**
+     * Replaces {@link #LONGEST_RETRY} for a worker without any link, because a starting voter looks for other instances
+     * for one second.
+     */
     static final Duration LONGEST_RETRY_WITHOUT_LINKS = Duration.ofMillis(500);
 
-    /** A voter that starts waits so long for the voters that dial it. Then it dials them once. */
+    /** How long a starting voter waits for the voters that normally dial it, before it dials them once itself. */
     static final Duration DIAL_BACK_AFTER = Duration.ofMillis(100);
 
-    /** As {@link #LONGEST_RETRY}, for direct addresses while there is a link through the store. */
+    /** Replaces {@link #LONGEST_RETRY} for direct addresses while a link through the store exists. */
     static final Duration LONGEST_RETRY_BESIDE_STORE = Duration.ofSeconds(30);
 
-    /** For each discovered process: see {@link Peer}. */
+    /** The dialing head start per discovered process. See {@link Peer}. */
     static final Duration HEAD_START = Duration.ofMillis(20);
 
-    /** Between the first attempts at two addresses of a node. */
+    /** The delay between the first attempts at consecutive addresses of an instance. */
     static final Duration NEXT_ADDRESS = Duration.ofMillis(200);
 
-    /** A node whose direct addresses are silent for so long is dialed through the store. */
+    /** An instance whose direct addresses have not responded for this long is dialed through the store. */
     static final Duration STORE_AFTER = Duration.ofMillis(800);
 
-    /** Since a discovered process was last heard. */
+    /** A discovered process is considered gone when nothing has been received from it for this long. */
     static final Duration DISCOVERED_GONE_AFTER = Duration.ofSeconds(8);
 
-    /** Among so few processes all addresses are dialed at once. Among more, a process dials one node at a time. */
+    /**
+     * With up to this many processes, all addresses are dialed concurrently. With more, a process dials one instance at
+     * a time.
+     */
     static final int MOST_UNPACED = 12;
 
-    /** A dial that has no answer after this time does not hold up the next one. */
+    /** A dial attempt that has no response after this time no longer delays the next attempt. */
     static final Duration SLOW_DIAL = Duration.ofSeconds(1);
 
     static final int FRAMES_PER_SECOND = 100_000;
     static final int LANE_BYTES = 4 << 20;
 
-    /** The most data that is under way and not acknowledged. One message may exceed it. */
+    /** The maximum amount of unacknowledged data in flight. A single message may exceed it. */
     static final int WINDOW_BYTES = 256 << 10;
 
     private LinkLimits() {}

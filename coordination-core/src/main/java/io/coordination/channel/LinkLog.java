@@ -8,7 +8,10 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
-/** Logs events of links. Refusals for one cause get one line in ten minutes, so that other processes cannot fill the log. */
+/**
+ * Logs link events. Refusals are logged at most once every ten minutes per cause, so that other processes cannot flood
+ * the log.
+ */
 final class LinkLog {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.channel");
@@ -16,13 +19,13 @@ final class LinkLog {
 
     private final Map<Cause, Long> lastWarned = new EnumMap<>(Cause.class);
 
-    /** @param other its node id or address */
+    /** @param remote the node id or address of the remote end */
     void refused(Cause cause, String other, String reason, Moment now) {
         Long last = lastWarned.get(cause);
         if (last == null || now.nanos() - last >= QUIET) {
             lastWarned.put(cause, now.nanos());
             log.warn(
-                    "Refused {}: {} (More refused for {} is counted, and logged at DEBUG for {} minutes.)",
+                    "Refused {}: {} (Further refusals with cause {} are counted, and logged at DEBUG" + " for {} minutes.)",
                     other,
                     reason,
                     cause,
@@ -39,11 +42,11 @@ final class LinkLog {
         } else if (now.state() == MemberState.UP) {
             log.info("{} is linked", now.process());
         } else if (change.before().state() == MemberState.UP || now.state() == MemberState.GONE) {
-            log.info("{} is {}: {}", now.node(), now.state(), now.problem() == null ? "it is silent." : now.problem());
+            log.info("{} is {}: {}", now.node(), now.state(), now.problem() == null ? "it is not responding." : now.problem());
         }
     }
 
-    /** @param said whether the other end has refused the link: that does not end by itself */
+    /** @param wasRefused whether the remote end refused the link, which will not resolve without intervention */
     void noLink(String node, String reason, boolean said) {
         log.atLevel(said ? Level.WARN : Level.INFO).log("No link with {} yet: {}", node, reason);
     }

@@ -3,17 +3,17 @@ package io.coordination.channel;
 import io.coordination.ProcessId;
 import org.jspecify.annotations.Nullable;
 
-/** A link is refused. Never leaves the package. */
+/** Thrown when a link is refused. Used only within this package. */
 final class LinkRefusedException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
     private static final String FOR_NOW = "not now: ";
 
-    /** Part of the wire: all releases end their last reason with these words. */
+    /** Part of the wire protocol: every release ends its shutdown reason with this text. */
     private static final String SHUTDOWN = " is shutting down.";
 
-    /** Null if nothing is wrong. */
+    /** Null if the refusal is not an error. */
     final @Nullable Cause kind;
 
     final String reason;
@@ -24,7 +24,7 @@ final class LinkRefusedException extends Exception {
         this.reason = reason;
     }
 
-    /** A refusal that is part of finding a link. Neither end logs it. */
+    /** Creates a temporary refusal, which is a normal part of establishing a link. Neither end logs it. */
     static LinkRefusedException forNow(String reason) {
         return new LinkRefusedException(null, FOR_NOW + reason);
     }
@@ -32,15 +32,15 @@ final class LinkRefusedException extends Exception {
     static LinkRefusedException changedOnItsWay() {
         return new LinkRefusedException(
                 Cause.SECRET,
-                "a frame was changed or added on its way. Check the network between the instances, and who can use the store.");
+                "a frame was changed or added in transit. Check the network between the instances, and" + " who has access to the store.");
     }
 
-    /** For a reason that anyone could have sent. It must not pass for the farewell of a process. */
+    /** Sanitizes a reason that anyone could have sent, so that it cannot be mistaken for the shutdown of a process. */
     static String unauthenticated(String reason) {
         return isShutdown(reason) ? FOR_NOW + "the other end has closed the connection." : reason;
     }
 
-    /** The reason with which a process ends its links when it stops normally. */
+    /** Returns the reason with which a process closes its links during a normal shutdown. */
     static String shutdownOf(ProcessId process) {
         return process + SHUTDOWN;
     }

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a {@link Link} over a {@link Pipe}. Each step of the link is taken under a lock. After the step, without the lock, this writes the
- * frames of the link, one write at a time, and calls the listener, in the order of the steps.
+ * Runs a {@link Link} over a {@link Pipe}. Each step of the link runs under a lock. After releasing the lock, the
+ * runner writes the link's frames, one write at a time, and calls the listener in step order.
  */
 final class LinkRunner implements Pipe.Listener, Link.Listener {
 
@@ -23,20 +23,20 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
     private final ReentrantLock lock = new ReentrantLock();
     private final EffectQueue effects = new EffectQueue();
 
-    // Under the lock
+    // Guarded by the lock
     private @Nullable Pipe pipe;
     private boolean writing;
 
-    /** Whether a thread is inside {@link Pipe#write}. After it returns, this thread writes on. */
+    /** Whether a thread is inside {@link Pipe#write}. That thread continues writing when the call returns. */
     private boolean inWrite;
 
-    // Written under the lock, and read without it by the channel
+    // Written under the lock; the channel reads these without it
     volatile String remote = "";
     volatile long lastHeard;
     volatile int rank;
     volatile List<String> receivers = List.of();
 
-    /** The process at the other end, once it was admitted. */
+    /** The process at the remote end, once it has been admitted. */
     volatile @Nullable ProcessId process;
 
     LinkRunner(String dialed, Function<LinkRunner, Link.Listener> listener, LinkIdentity own, TimeSource time) {
@@ -89,7 +89,7 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
             if (!link.offer(lane, destination, body)) {
                 return false;
             } else if (writing) {
-                // The end of that write begins the next one
+                // The write in progress starts the next write when it completes
                 return true;
             }
         } finally {
@@ -104,7 +104,7 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
     }
 
     void replaced() {
-        step(now -> link.closed("another link to the same node has taken its place."));
+        step(now -> link.closed("it was replaced by another link to the same instance."));
     }
 
     void goodbye(String reason) {
@@ -115,7 +115,7 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
         return locked(link::due);
     }
 
-    /** Null while it is not up. */
+    /** Returns null unless the link is up. */
     Link.@Nullable View view() {
         return locked(() -> link.isUp() ? link.view() : null);
     }
@@ -185,9 +185,9 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
                 lock.unlock();
             }
             if (batch.isEmpty()) {
-                // "writing" stays true: nothing is written any more
+                // "writing" stays true, so that nothing more is written
                 to.close();
-                // The link may have ended just now, because its cipher has failed
+                // The link may have just ended because its cipher failed
                 effects.run();
                 return;
             }

@@ -1,11 +1,13 @@
 package io.coordination.channel;
 
-/** Bytes of another process are no message for their destination. None of them had an effect. */
+/**
+ * Thrown when bytes from another process are not a valid message for their destination. The bytes have had no effect.
+ */
 public final class MalformedMessageException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    /** Has no stack trace, so that such bytes cost little. */
+    /** Creates an exception without a stack trace, so that malformed input is cheap to reject. */
     public MalformedMessageException(String message) {
         super(message, null, false, false);
     }

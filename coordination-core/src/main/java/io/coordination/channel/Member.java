@@ -6,15 +6,16 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Another node, as this process sees it.
+ * Another instance, as seen by this process.
  *
- * @param process the process of it that was linked last; null if none was
- * @param address where it is dialed; null for one that dials
- * @param roundTrip of the last ping; null if none was answered
- * @param clockDifference how far its wall clock is ahead of this one's, give or take half a round trip; null if unknown
- * @param sameGroup whether it has the same voters and times; null if unknown
- * @param problem why it is not linked, for people; null while it is
- * @param detour why its link goes through the store, for people; null if it does not
+ * @param process the most recently linked process of the instance; null if it has never been linked
+ * @param address the address at which it is dialed; null if it dials this instance
+ * @param roundTrip the round-trip time of the last ping; null if no ping has been answered
+ * @param clockDifference how far its wall clock is ahead of the local one, accurate to half a round trip; null if
+ *     unknown
+ * @param sameGroup whether it has the same voters and timing settings; null if unknown
+ * @param problem a human-readable reason why it is not linked; null while it is linked
+ * @param detour a human-readable reason why its link goes through the store; null if it does not
  */
 public record Member(
         String node,
@@ -27,7 +28,7 @@ public record Member(
         @Nullable String problem,
         @Nullable String detour) {
 
-    /** A member that is not linked through the store. */
+    /** Creates a member that is not linked through the store. */
     public Member(
             String node,
             @Nullable ProcessId process,
@@ -40,7 +41,7 @@ public record Member(
         this(node, process, state, address, roundTrip, clockDifference, sameGroup, problem, null);
     }
 
-    /** {@return the process to which there is a link; null if there is none} */
+    /** {@return the linked process, or null if there is no link} */
     public @Nullable ProcessId linked() {
         return state == MemberState.UP ? process : null;
     }

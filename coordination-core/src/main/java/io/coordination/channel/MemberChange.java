@@ -3,22 +3,25 @@ package io.coordination.channel;
 import io.coordination.ProcessId;
 import org.jspecify.annotations.Nullable;
 
-/** Another node is in another state than before, another process of it is linked, or its link takes another way. */
+/**
+ * Signals that another instance has changed its state, has linked with a different process, or is now reached by a
+ * different route.
+ */
 public record MemberChange(Member before, Member now) {
 
-    /** {@return the process to which there is a link from now on; null if none has come} */
+    /** {@return the newly linked process, or null if there is none} */
     public @Nullable ProcessId linked() {
         ProcessId process = now.linked();
         return process == null || process.equals(before.linked()) ? null : process;
     }
 
-    /** {@return the process to which there is no link any more; null if none has gone} */
+    /** {@return the process that is no longer linked, or null if there is none} */
     public @Nullable ProcessId unlinked() {
         ProcessId process = before.linked();
         return process == null || process.equals(now.linked()) ? null : process;
     }
 
-    /** {@return the process that has closed its link because it stops normally; null if none has} */
+    /** {@return the process that closed its link during a normal shutdown, or null if there is none} */
     public @Nullable ProcessId stopped() {
         String problem = now.problem();
         return problem != null && LinkRefusedException.isShutdown(problem) ? now.process() : null;

@@ -1,11 +1,14 @@
 package io.coordination.channel;
 
-/** The state of another node, as this process guesses it: a node that is {@code GONE} may be alive, and the other way round. */
+/**
+ * The state of another instance, as estimated by this process. An instance reported as {@code GONE} may be alive, and
+ * vice versa.
+ */
 public enum MemberState {
-    /** It is linked and answers. */
+    /** The instance is linked and responding. */
     UP,
-    /** It has not answered for a while, or its link broke a moment ago. */
+    /** The instance has not responded for a while, or its link was lost recently. */
     SUSPECTED,
-    /** It has not been heard of for long, or never, or has said that it goes. */
+    /** The instance has been unreachable for a long time, has never been reached, or has announced its shutdown. */
     GONE
 }

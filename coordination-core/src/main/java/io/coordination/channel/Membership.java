@@ -16,12 +16,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All other nodes: listed ones for ever, discovered ones while they are registered, and others until they are gone. Decides which link a node has, and which nodes to
- * dial. Not safe for several threads.
+ * Tracks all other instances: listed instances permanently, discovered instances while they are registered, and any
+ * others until they are gone. Decides which link to use for each instance, and which instances to dial. Not
+ * thread-safe.
  */
 final class Membership {
 
-    /** The most nodes that are not configured. */
+    /** The maximum number of unlisted instances. */
     static final int MOST_UNLISTED = 1_024;
 
     private final String self;
@@ -31,10 +32,10 @@ final class Membership {
     private final int listed;
     private final boolean dialsAll;
 
-    /** Discovered nodes that were dialed a moment ago, with the time until which they count. */
+    /** Discovered instances that were dialed recently, with the time at which each entry expires. */
     private final Map<Peer, Long> recent = new HashMap<>();
 
-    /** @param dialsAll whether no node can dial this process */
+    /** @param dialsAll whether this process must dial all instances, because none can dial it */
     Membership(String self, Map<String, URI> members, boolean dialsAll, Consumer<? super MemberChange> changes) {
         this.self = self;
         this.changes = changes;
@@ -44,7 +45,7 @@ final class Membership {
                 Peer peer = new Peer(self, node);
                 peers.put(node, peer);
                 peer.listedAt(address);
-                // One link for each pair: both ends agree on who opens it
+                // One link per pair: both ends agree on which of them dials
                 if (dialsAll || self.compareTo(node) < 0) {
                     peer.dialAt(address);
                 }
@@ -61,7 +62,7 @@ final class Membership {
         return peers.values().stream().anyMatch(Peer::willDialBack);
     }
 
-    /** These are registered now. A link to another process stays while it works. */
+    /** Sets the currently registered processes. A link to any other process is kept while it works. */
     void discovered(List<Contact> contacts, Moment now) {
         peers.values().forEach(peer -> peer.isExpected = false);
         for (Contact contact : contacts) {
@@ -70,7 +71,7 @@ final class Membership {
         }
     }
 
-    /** Null if the process was not discovered. */
+    /** Returns null if the process has not been discovered. */
     @Nullable
     Contact contactOf(ProcessId process) {
         Peer peer = peers.get(process.nodeId());
@@ -79,10 +80,10 @@ final class Membership {
     }
 
     /**
-     * Makes this the link to a node.
+     * Makes the given link the active link to an instance.
      *
-     * @return the link that it replaces; null if there was none
-     * @throws LinkRefusedException if the link is to be closed instead
+     * @return the replaced link, or null if there was none
+     * @throws LinkRefusedException if the link must be closed instead
      */
     @Nullable
     LinkRunner admit(ProcessId process, LinkRunner link, Moment now) throws LinkRefusedException {
@@ -90,7 +91,7 @@ final class Membership {
         if (peer == null) {
             if (peers.size() - listed >= MOST_UNLISTED) {
                 throw new LinkRefusedException(
-                        Cause.TOO_MANY, self + " is linked with " + MOST_UNLISTED + " workers, and takes no more.");
+                        Cause.TOO_MANY, self + " is linked with " + MOST_UNLISTED + " workers and cannot accept any more.");
             }
             peer = new Peer(self, process.nodeId());
             peers.put(process.nodeId(), peer);
@@ -108,8 +109,8 @@ final class Membership {
     }
 
     /**
-     * The same process may link again: its former link is dead, which this end has not noticed yet. Another process of the node may link
-     * only when the one before does not answer any more.
+     * The same process may link again, because its previous link may have died unnoticed. A different process with the
+     * same node id may link only once the previous process has stopped responding.
      */
     private void requireNoOther(ProcessId process, LinkRunner link, LinkRunner former, Moment now)
             throws LinkRefusedException {
@@ -117,15 +118,13 @@ final class Membership {
         if (answers && !process.equals(former.process)) {
             throw new LinkRefusedException(
                     Cause.IDENTITY,
-                    "another process of node " + process.nodeId() + ", " + former.process
-                            + ", is linked and answers. Stop one of the two, or give them different"
-                            + " coordination.node-id.");
+                    "another process of node " + process.nodeId() + ", " + former.process + ", is linked and responding. Stop one of the two, or give each a different" + " coordination.node-id.");
         } else if (answers && former.rank < link.rank) {
-            throw LinkRefusedException.forNow("there is a better link already.");
+            throw LinkRefusedException.forNow("a better link already exists.");
         }
     }
 
-    /** Changes nothing if another link has replaced this one. */
+    /** Does nothing if another link has replaced the given link. */
     void ended(LinkRunner link, String reason, boolean said, Moment now) {
         for (Peer peer : peers.values()) {
             if (peer.link == link) {
@@ -139,7 +138,7 @@ final class Membership {
         }
     }
 
-    /** Says whether the problem is a new one. */
+    /** Returns whether the problem is new. */
     boolean dialFailed(Route route, String problem, Moment now) {
         Peer peer = peers.get(route.node);
         Duration longestRetry =
@@ -161,7 +160,10 @@ final class Membership {
         return pace(toDial, now);
     }
 
-    /** Processes that all start at once would otherwise begin more handshakes than they finish in time. */
+    /**
+     * Limits concurrent dialing. Processes that start at the same time would otherwise begin more handshakes than they
+     * can finish in time.
+     */
     private List<Route> pace(List<Route> due, Moment now) {
         recent.entrySet().removeIf(each -> !each.getKey().isDialing() || each.getValue() <= now.nanos());
         due.sort(Comparator.comparing(Route::isThroughStore).reversed().thenComparingLong(route -> route.dialAt));
@@ -177,7 +179,9 @@ final class Membership {
         return dialed;
     }
 
-    /** A handshake counts until it ends: it is slow only if one of the ends is short of processor time. */
+    /**
+     * A handshake counts as busy until it completes, because it is slow only if one of the ends is short of CPU time.
+     */
     private boolean isBusy() {
         return listed == 0
                 && peers.size() > LinkLimits.MOST_UNPACED
@@ -194,7 +198,7 @@ final class Membership {
                         .orElse(Long.MAX_VALUE);
     }
 
-    /** Safe for any thread. */
+    /** Thread-safe. */
     @Nullable
     LinkRunner link(String node) {
         return links.get(node);

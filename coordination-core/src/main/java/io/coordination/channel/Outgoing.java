@@ -7,8 +7,8 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The frames that one end of a link has still to send, in two bounded lanes. Control goes before data. Only little data is under way at a
- * time, so that control does not wait behind it in the buffers of the network.
+ * The frames that one end of a link has yet to send, in two bounded lanes. Control frames take priority over data. Only
+ * a small amount of data is in flight at a time, so that control frames are not stuck behind it in network buffers.
  */
 final class Outgoing {
 
@@ -22,7 +22,7 @@ final class Outgoing {
     private int dataBytes;
     private int underWayBytes;
 
-    /** A newer ping or pong replaces one that still waits. */
+    /** A newer ping or pong replaces a pending one. */
     Frame.@Nullable Ping ping;
 
     Frame.@Nullable Pong pong;
@@ -32,13 +32,15 @@ final class Outgoing {
     private int bytesToAcknowledge;
     private long acknowledged;
 
-    /** For the few frames of the handshake and of the end. They have no bound. */
+    /** Enqueues a frame without checking the lane limit. Used for the few handshake and closing frames. */
     void say(Frame frame) {
         control.add(frame);
         controlBytes += size(frame);
     }
 
-    /** The frames to send before a goodbye: the control that waits, and as much data as the window has room for. */
+    /**
+     * Returns the frames to send before closing: all pending control frames, and as much data as fits into the window.
+     */
     List<Frame> last() {
         List<Frame> last = new ArrayList<>(control);
         int bytes = underWayBytes;
@@ -81,15 +83,18 @@ final class Outgoing {
     }
 
     /**
-     * Acknowledges this data and all before: with the next frames, or at once if that is a quarter of the window, as the other end may
-     * wait for it.
+     * Acknowledges this message and all earlier ones. The acknowledgment is sent with the next frames, or immediately
+     * once it covers a quarter of the window, because the remote end may be waiting for it.
      */
     void acknowledge(Frame.Message taken) {
         toAcknowledge = taken.number();
         bytesToAcknowledge += size(taken);
     }
 
-    /** The other end has taken data up to this number. Says whether such data was under way. */
+    /**
+     * Records that the remote end has received all data up to this number. Returns whether a message with this number
+     * was in flight.
+     */
     boolean acknowledgedTo(long number) {
         Frame.Message last = null;
         for (Frame.Message next = underWay.peek(); next != null && next.number() <= number; next = underWay.peek()) {
@@ -99,7 +104,7 @@ final class Outgoing {
         return last != null && last.number() == number;
     }
 
-    /** The frames to write next, in order. Empty if there is none, or only data that has to wait. */
+    /** Returns the frames to write next, in order. Empty if nothing is pending or the pending data must wait. */
     List<Frame> next() {
         if (control.isEmpty()
                 && data.isEmpty()
@@ -111,7 +116,7 @@ final class Outgoing {
         List<Frame> batch = new ArrayList<>();
         int bytes = 0;
         if (control.peek() instanceof Frame.Accepted) {
-            // The other end refuses any frame that overtakes the end of the handshake
+            // The remote end rejects any frame that arrives before the end of the handshake
             controlBytes -= size(control.element());
             batch.add(control.remove());
         }

@@ -11,18 +11,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Another node: its link, the routes on which it is dialed, and its state as a member. */
+/** Another instance: its link, the routes used to dial it, and its membership state. */
 final class Peer {
     final String node;
 
     @Nullable
     LinkRunner link;
 
-    /** Null unless it was discovered. */
+    /** Null unless the instance was discovered. */
     @Nullable
     Contact contact;
 
-    /** Whether it is listed or registered, and so stays a member while it is gone. */
+    /** Whether the instance is listed or registered, and therefore remains a member while it is gone. */
     boolean isExpected;
 
     private final String self;
@@ -32,7 +32,10 @@ final class Peer {
     private @Nullable String problem = "it has not linked yet.";
     private MemberState state = MemberState.GONE;
 
-    /** The end with the smaller node id dials earlier by this time. It grows with the number of processes, which may all start at once. */
+    /**
+     * The end with the smaller node id dials this much earlier. The value grows with the number of processes, because
+     * they may all start at the same time.
+     */
     private long headStart;
 
     private long goneAt = Long.MIN_VALUE;
@@ -49,10 +52,13 @@ final class Peer {
 
     void dialAt(URI address) {
         routes.add(new Route(node, address, null, 0));
-        problem = "it was not reached yet.";
+        problem = "it has not been reached yet.";
     }
 
-    /** A voter that was down for a while is dialed only every few seconds. So at its start it dials the others itself. */
+    /**
+     * A voter that has been down for a while is dialed only every few seconds, so it dials the other voters itself when
+     * it starts.
+     */
     void dialBack(Moment now) {
         if (listed != null && routes.isEmpty()) {
             Route route = new Route(node, listed, null, Route.BACKWARDS);
@@ -65,7 +71,7 @@ final class Peer {
         return routes.stream().anyMatch(Route::isDialBack);
     }
 
-    /** Both ends dial a discovered node, as a network may let only one of them through. */
+    /** Both ends dial a discovered instance, because the network may allow connections in only one direction. */
     void discovered(Contact found, int among, Moment now) {
         headStart = among * LinkLimits.HEAD_START.toNanos();
         isExpected = true;
@@ -88,7 +94,7 @@ final class Peer {
         stagger();
     }
 
-    /** Gives each address a head start over the next one, without waiting for a silent one (RFC 8305). */
+    /** Gives each address a head start over the next, without waiting for an unresponsive address (RFC 8305). */
     private void stagger() {
         for (int i = 0; i < routes.size(); i++) {
             Route route = routes.get(i);
@@ -99,7 +105,7 @@ final class Peer {
         }
     }
 
-    /** The time until the store is tried counts from the first attempt at a direct address. */
+    /** The delay before falling back to the store starts with the first attempt at a direct address. */
     void dialing(Route route, Moment now) {
         route.isDialing = true;
         route.dialAt = now.nanos();
@@ -113,7 +119,10 @@ final class Peer {
         return Math.max(LinkLimits.STORE_AFTER.toNanos(), 5 * headStart);
     }
 
-    /** The routes that would give it a link, or a direct one. None during a handshake, as a second one would slow both down. */
+    /**
+     * Returns the routes that could establish a link or upgrade it to a direct link. Empty during a handshake, because
+     * a second handshake would slow down both.
+     */
     Stream<Route> routesToTry() {
         return isInHandshake()
                 ? Stream.empty()
@@ -122,7 +131,7 @@ final class Peer {
                                 !route.isDialing && (link == null || isThroughStore() && !route.isThroughStore()));
     }
 
-    /** Whether a direct address has answered, and the link is not up yet. */
+    /** Whether a direct address has responded but the link is not up yet. */
     boolean isInHandshake() {
         return routes.stream()
                 .anyMatch(route -> route.isDialing && !route.isThroughStore() && route.awaitsProof.getAsBoolean());
@@ -136,7 +145,7 @@ final class Peer {
         return link != null && link.rank >= Route.THROUGH_STORE;
     }
 
-    /** Returns whether the problem is a new one. */
+    /** Returns whether the problem is new. */
     boolean dialFailed(Route route, String reason, Duration longestRetry, Moment now) {
         route.dialLater(self, link == null ? longestRetry : LinkLimits.LONGEST_RETRY_BESIDE_STORE, now);
         if (link != null && (!isThroughStore() || route.isThroughStore())) {
@@ -166,7 +175,7 @@ final class Peer {
         routes.removeIf(Route::isDialBack);
     }
 
-    /** @param said whether one of the ends said that it leaves */
+    /** @param isExplicit whether one of the ends announced that it is leaving */
     void unlinked(LinkRunner former, String reason, boolean said, Moment now) {
         link = null;
         problem = reason;

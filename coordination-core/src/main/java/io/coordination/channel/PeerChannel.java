@@ -20,13 +20,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A channel of links to every other process, one for each, opened again when it breaks.
+ * A channel with one link to every other process. Broken links are reopened.
  *
- * <p>Order of locks: that of a link, then the channel's own; never the other way.
+ * <p>Lock order: always acquire a link's lock before the channel's lock.
  */
 public final class PeerChannel implements Channel, AutoCloseable {
 
-    /** The shortest pause between two ticks, however much changes at once. */
+    /** The minimum interval between two ticks, no matter how many changes occur. */
     private static final long SHORTEST_PAUSE = 5_000_000;
 
     private final LinkIdentity own;
@@ -42,13 +42,13 @@ public final class PeerChannel implements Channel, AutoCloseable {
     private final EffectQueue effects = new EffectQueue();
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** Whether a listed node is still to be dialed for the first time, or another process is registered. */
+    /** Whether a listed instance has yet to be dialed for the first time, or another process is registered. */
     private volatile boolean expectsOthers = true;
 
-    /** Whether a listed node has answered, and the link has ended for another reason than its shutdown. */
+    /** Whether a listed instance has responded and its link then ended for a reason other than shutdown. */
     private volatile boolean hasLostListedNode;
 
-    // Under the lock
+    // Guarded by the lock
     private final Membership membership;
     private final LinkLog log = new LinkLog();
     private boolean closed;
@@ -65,9 +65,9 @@ public final class PeerChannel implements Channel, AutoCloseable {
     }
 
     /**
-     * Begins to listen, if other processes are to dial this one, and to dial.
+     * Starts dialing, and starts listening if other processes dial this process.
      *
-     * @throws LinkException if listening is not possible
+     * @throws LinkException if the channel cannot listen
      */
     public void start() {
         if (listens) {
@@ -80,7 +80,10 @@ public final class PeerChannel implements Channel, AutoCloseable {
         alarm.ringNoLaterThan(tick());
     }
 
-    /** Links with these processes from now on. Links with others stay while they work. Only if it {@link #discovers}. */
+    /**
+     * Sets the processes to link with. Links to other processes are kept while they work. Call only if the channel
+     * {@linkplain #discovers uses discovery}.
+     */
     public void discovered(List<Contact> contacts) {
         locked(() -> {
             membership.discovered(contacts, time.now());
@@ -90,7 +93,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
         wake(time.nanos());
     }
 
-    /** Ends all links, and tells the other ends why. */
+    /** Closes all links and sends the reason to the remote ends. */
     public void disconnect(String reason) {
         links.forEach(link -> link.goodbye(reason));
     }
@@ -102,13 +105,14 @@ public final class PeerChannel implements Channel, AutoCloseable {
 
     @Override
     public boolean isAlone() {
-        // An ending link sets the last field before it is removed
+        // A closing link sets hasLostListedNode before it is removed
         return !expectsOthers && links.isEmpty() && !hasLostListedNode;
     }
 
     /**
-     * {@return whether a node without a link may get one soon} That holds while a handshake runs, a listed node has not been dialed yet,
-     * the registry has not been read, or another process is registered. Takes no lock.
+     * {@return whether an unlinked instance may be linked soon} This is the case while a handshake is in progress, a
+     * listed instance has not been dialed yet, the registry has not been read, or another process is registered. Does
+     * not acquire a lock.
      */
     public boolean expectsLinks() {
         return expectsOthers || links.stream().anyMatch(link -> link.process == null);
@@ -135,7 +139,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
     @Override
     public void receive(Destination destination, Receiver receiver) {
         if (receivers.putIfAbsent(destination, receiver) != null) {
-            throw new IllegalStateException("There is a receiver of " + destination + " already.");
+            throw new IllegalStateException("A receiver for " + destination + " is already registered.");
         }
     }
 
@@ -157,14 +161,14 @@ public final class PeerChannel implements Channel, AutoCloseable {
         return locked(() -> membership.members(views));
     }
 
-    /** {@return how many messages wait in a lane, over all links} */
+    /** {@return the number of messages waiting in a lane, across all links} */
     public int waiting(Lane lane) {
         return views().values().stream()
                 .mapToInt(view -> lane == Lane.CONTROL ? view.controlWaiting() : view.dataWaiting())
                 .sum();
     }
 
-    /** The views of the links that are up. Not to be called under the lock. */
+    /** Returns the views of the links that are up. Must not be called while holding the lock. */
     private Map<LinkRunner, Link.View> views() {
         Map<LinkRunner, Link.View> views = new HashMap<>();
         for (LinkRunner link : links) {
@@ -176,12 +180,12 @@ public final class PeerChannel implements Channel, AutoCloseable {
         return views;
     }
 
-    /** {@return what has happened to links and messages since the start} */
+    /** {@return the link and message counters since startup} */
     public ChannelCounts counts() {
         return counts;
     }
 
-    /** Counts and logs what was refused outside of a link: by the transport, or by a receiver. */
+    /** Counts and logs a refusal that happened outside a link, in the transport or in a receiver. */
     public void refused(Cause cause, String reason, String remote) {
         counts.count(cause).increment();
         locked(() -> {
@@ -190,7 +194,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
         });
     }
 
-    /** Tells the others that this process leaves, and closes its links and the transport. Idempotent. */
+    /** Notifies the other instances of the shutdown, and closes the links and the transport. Idempotent. */
     @Override
     public void close() {
         boolean wasClosed = locked(() -> {
@@ -205,7 +209,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
         }
     }
 
-    /** @param route null if the other end dials */
+    /** @param route null if the remote end dials */
     private LinkRunner open(@Nullable Route route) {
         LinkRunner link = new LinkRunner(
                 route == null ? "" : route.node,
@@ -221,7 +225,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
         return link;
     }
 
-    /** Returns when the next tick is due. */
+    /** Returns the time at which the next tick is due. */
     private long tick() {
         links.forEach(LinkRunner::tick);
         List<Route> toDial = locked(() -> closed ? List.of() : membership.tick(time.now()));
@@ -235,7 +239,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
         return afterPause(Math.min(Math.min(pings, check), locked(membership::due)));
     }
 
-    /** Has {@link #tick} run at this time, if it would run later. */
+    /** Makes {@link #tick} run no later than the given time. */
     private void wake(long due) {
         alarm.ringNoLaterThan(afterPause(due));
     }
@@ -281,7 +285,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
                 }
                 LinkRunner former = membership.admit(process, link, time.now());
                 if (former != null) {
-                    // Later, as that link has a lock of its own
+                    // Deferred, because that link has its own lock
                     effects.add(former::replaced);
                 }
             } finally {
@@ -319,11 +323,11 @@ public final class PeerChannel implements Channel, AutoCloseable {
             }
             for (Body body : bodies) {
                 if (receiver == null) {
-                    // The other end has another version or other settings. The link is kept for what both have.
+                    // The remote end has a different version or settings. Keep the link for the features that both ends
+                    // support.
                     refused(
                             Cause.DESTINATION,
-                            "this instance has no receiver for \"" + destination
-                                    + "\", and they are dropped. Have the same features switched on everywhere.",
+                            "this instance has no receiver for \"" + destination + "\", so its messages are dropped. Enable the same features on all" + " instances.",
                             from.toString());
                 } else {
                     guarded(destination, () -> {

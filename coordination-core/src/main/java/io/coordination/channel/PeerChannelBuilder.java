@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Builds a {@link PeerChannel}. Not safe for several threads. */
+/** Builds a {@link PeerChannel}. Not thread-safe. */
 public final class PeerChannelBuilder {
 
     private static final List<Integer> VERSIONS = List.of(1);
@@ -32,7 +32,10 @@ public final class PeerChannelBuilder {
 
     private @Nullable Secret secret;
 
-    /** The transport is closed with the channel. The scheduler is not, and has the scale of {@code time}. */
+    /**
+     * Creates a builder. The transport is closed with the channel. The scheduler is not, and must use the same time
+     * scale as {@code time}.
+     */
     public PeerChannelBuilder(ProcessId self, Transport transport, TimeSource time, Scheduler scheduler) {
         this.self = Objects.requireNonNull(self, "self");
         this.transport = Objects.requireNonNull(transport, "transport");
@@ -40,17 +43,20 @@ public final class PeerChannelBuilder {
         this.scheduler = Objects.requireNonNull(scheduler, "scheduler");
     }
 
-    /** Sets the addresses of the nodes that can be dialed, by node id, this one included if it can. Of two, that with the smaller id dials. */
+    /**
+     * Sets the addresses of the instances that can be dialed, by node id, including this instance if it can be dialed.
+     * In each pair, the instance with the smaller id dials.
+     */
     public PeerChannelBuilder members(Map<String, URI> members) {
         this.members = new TreeMap<>(members);
         return this;
     }
 
     /**
-     * Links with the processes that are given to {@link PeerChannel#discovered}, instead of listed ones. Messages are encrypted. Without
-     * TLS they have to be 16 bytes shorter than {@link Body#LONGEST}.
+     * Links with the processes passed to {@link PeerChannel#discovered} instead of with listed instances. Messages are
+     * encrypted. Without TLS, they must be 16 bytes shorter than {@link Body#LONGEST}.
      *
-     * @param onUnknown runs when another process dials; must not block
+     * @param onUnknown called when an unknown process dials; must not block
      */
     public PeerChannelBuilder discovering(Runnable onUnknown) {
         this.onUnknown = Objects.requireNonNull(onUnknown, "onUnknown");
@@ -63,7 +69,7 @@ public final class PeerChannelBuilder {
         return this;
     }
 
-    /** Sets the fingerprint of what processes need in common to share leases. */
+    /** Sets the fingerprint of the settings that processes must have in common to share leases. */
     public PeerChannelBuilder group(String group) {
         this.group = Objects.requireNonNull(group, "group");
         return this;
@@ -75,13 +81,13 @@ public final class PeerChannelBuilder {
         return this;
     }
 
-    /** Sets how far apart the wall clocks of linked processes may be. */
+    /** Sets the maximum difference between the wall clocks of linked processes. */
     public PeerChannelBuilder maxClockDifference(Duration maxClockDifference) {
         this.maxClockDifference = Objects.requireNonNull(maxClockDifference, "maxClockDifference");
         return this;
     }
 
-    /** {@return a channel that says and hears nothing before it is started} */
+    /** {@return an unstarted channel} */
     public PeerChannel build() {
         return new PeerChannel(this);
     }

@@ -3,50 +3,54 @@ package io.coordination.channel;
 import java.util.List;
 
 /**
- * A connection that carries frames in order, until it breaks.
+ * A connection that carries frames in order until it breaks.
  *
- * <p>Threads: {@code write} is called by one thread at a time and not again before {@code written} has run; {@code close} by any
- * thread at any time. Blocking: never. Failure: what cannot be written closes the pipe, and the listener is told.
+ * <p>{@code write} is called by one thread at a time, and not again until {@code written} has run. {@code close} may be
+ * called by any thread at any time. No method blocks. A failed write closes the pipe and notifies the listener.
  */
 public interface Pipe {
 
     /**
-     * Sends these frames in their order, at once if possible.
+     * Sends the frames in order, immediately if possible.
      *
-     * @param written runs when more can be taken, on any thread, perhaps before this returns; never if the pipe breaks
+     * @param written called on any thread when the pipe can accept more frames, possibly before this method returns;
+     *     never called if the pipe breaks
      */
     void write(List<Frame> frames, Runnable written);
 
-    /** Closes the pipe after the frames that are being written. The listener is told. Idempotent. */
+    /** Closes the pipe after the frames currently being written, and notifies the listener. Idempotent. */
     void close();
 
-    /** {@return whether each end has shown the other a certificate that it trusts} */
+    /** {@return whether each end has presented a certificate that the other end trusts} */
     boolean isMutuallyAuthenticated();
 
-    /** {@return where the other end is, for people} */
+    /** {@return a human-readable address of the remote end} */
     String remote();
 
     /**
-     * Takes the events of a pipe. Calls come one after another, {@code closed} last and once.
+     * Receives the events of a pipe. Calls are sequential, and {@code closed} is called last and only once.
      *
-     * <p>Threads: those of the transport. Blocking: must not, and must not throw.
+     * <p>Called on the transport's threads. Implementations must not block or throw exceptions.
      */
     interface Listener {
 
-        /** The pipe can be written to. Called first, and once; not if the pipe was closed before. */
+        /**
+         * Called when the pipe is ready for writing. This is the first call and happens once, unless the pipe was
+         * closed earlier.
+         */
         void opened(Pipe pipe);
 
         void received(Frame frame);
 
-        /** The other end sent these frames at once. */
+        /** Called with a batch of frames from the remote end. */
         default void received(List<Frame> frames) {
             frames.forEach(this::received);
         }
 
-        /** The other end sent something that is not allowed. The listener closes the pipe, or it goes on. */
+        /** Called when the remote end sent invalid input. The pipe stays open unless the listener closes it. */
         void malformed(Cause cause, String reason);
 
-        /** The pipe is closed or could not be opened, for this reason, in words. */
+        /** Called with a human-readable reason when the pipe has been closed or could not be opened. */
         void closed(String reason);
     }
 }

@@ -7,12 +7,12 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** One address of another node, and when it is dialed next. */
+/** One address of another instance, and the time at which it is dialed next. */
 final class Route {
     /** The lowest rank of a link through the store. */
     static final int THROUGH_STORE = 1_000;
 
-    /** Is added to the rank if the dialer has the larger node id. */
+    /** Added to the rank if the dialer has the larger node id. */
     static final int BACKWARDS = 100;
 
     private static final int MOST_DOUBLINGS = 16;
@@ -20,13 +20,13 @@ final class Route {
     final String node;
     final URI address;
 
-    /** The process that has registered the address; null for a listed node. */
+    /** The process that registered the address; null for a listed instance. */
     final @Nullable ProcessId process;
 
-    /** Of two links between the same processes, both ends keep the one with the lower rank. */
+    /** If two links exist between the same processes, both ends keep the link with the lower rank. */
     final int rank;
 
-    /** Why the last attempt has failed; null if it has not. */
+    /** The reason why the last attempt failed; null if it did not fail. */
     @Nullable
     String problem;
 
@@ -44,7 +44,10 @@ final class Route {
         this.rank = rank;
     }
 
-    /** Whether it leads to a listed voter that normally dials this one. Such a route is dialed once, at the start. */
+    /**
+     * Whether this route leads to a listed voter that normally dials this instance. Such a route is dialed once, at
+     * startup.
+     */
     boolean isDialBack() {
         return process == null && rank == BACKWARDS;
     }
@@ -58,7 +61,7 @@ final class Route {
         return rank >= THROUGH_STORE;
     }
 
-    /** @param seed spreads the pauses of several nodes, so that they do not all dial at once */
+    /** @param seed varies the delay between instances, so that they do not all dial at the same time */
     void dialLater(String seed, Duration longest, Moment now) {
         long pause =
                 Math.min(longest.toNanos(), LinkLimits.FIRST_RETRY.toNanos() << Math.min(failures, MOST_DOUBLINGS));

@@ -11,14 +11,14 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The secret of a cluster. It is never sent: each end of a link proves that it knows it, by a code over both greetings, each of which has a
- * random number that was never used before.
+ * The secret of a cluster. It is never sent. Instead, each end of a link proves that it knows the secret with a message
+ * authentication code over both greetings, each of which contains a fresh nonce.
  *
- * <p>Source: HMAC, RFC 2104, with SHA-256.
+ * <p>Uses HMAC (RFC 2104) with SHA-256.
  */
 public final class Secret {
 
-    /** The fewest characters of a secret. */
+    /** The minimum length of a secret, in characters. */
     public static final int SHORTEST = 16;
 
     private static final String ALGORITHM = "HmacSHA256";
@@ -28,16 +28,15 @@ public final class Secret {
         this.key = new SecretKeySpec(text.getBytes(UTF_8), ALGORITHM);
     }
 
-    /** {@return a secret of this text, which has at least {@link #SHORTEST} characters} */
+    /** {@return a secret for the given text, which must have at least {@link #SHORTEST} characters} */
     public static Secret of(String text) {
         if (Objects.requireNonNull(text, "text").length() < SHORTEST) {
-            throw new IllegalArgumentException("A secret has at least " + SHORTEST + " characters, but this one had "
-                    + text.length() + ". Make one with: openssl rand -base64 32");
+            throw new IllegalArgumentException("A secret must have at least " + SHORTEST + " characters, but had " + text.length() + ". Generate one with: openssl rand -base64 32");
         }
         return new Secret(text);
     }
 
-    /** The code of one end. It differs for the two, so that neither can send back that of the other. */
+    /** Returns the proof of one end. The two ends have different proofs, so that neither can replay the other's. */
     String proof(Role whose, Greeting dialer, Greeting acceptor) {
         return Base64.getEncoder().encodeToString(code("coordination link", whose, dialer, acceptor));
     }
@@ -53,7 +52,7 @@ public final class Secret {
             add(mac, acceptor);
             return mac.doFinal();
         } catch (GeneralSecurityException e) {
-            throw new LinkException("This Java runtime has no " + ALGORITHM + ", which links need. Use another.", e);
+            throw new LinkException("This Java runtime does not support " + ALGORITHM + ", which links require. Use a different runtime.", e);
         }
     }
 
@@ -66,7 +65,7 @@ public final class Secret {
         }
     }
 
-    /** With its length, so that the ends of texts are certain. */
+    /** Prefixes the text with its length, so that the boundaries between strings are unambiguous. */
     private static void add(Mac mac, String text) {
         byte[] bytes = text.getBytes(UTF_8);
         mac.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, bytes.length));

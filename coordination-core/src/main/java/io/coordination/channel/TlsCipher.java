@@ -10,19 +10,19 @@ import java.util.Map;
 import javax.net.ssl.SSLException;
 
 /**
- * Carries the frames of a link inside TLS, and the records of TLS as messages of the pipe. Only the dialer's hello stays outside, as it
- * tells the acceptor which key to pin. The proofs cover it.
+ * Carries the frames of a link inside TLS, and the TLS records as messages on the pipe. Only the dialer's hello is sent
+ * outside TLS, because the acceptor needs it to choose which key to pin. The proofs cover the hello.
  *
- * <p>A pipe expects a handshake of its own before it carries large messages. So the ends also send an empty welcome, an empty proof and an
- * acceptance outside. These mean nothing to the link.
+ * <p>A pipe expects its own handshake before it carries large messages. Both ends therefore also send an empty welcome,
+ * an empty proof and an acceptance outside TLS. The link ignores these frames.
  */
 final class TlsCipher implements LinkCipher {
     private static final Destination TLS = new Destination("tls");
 
-    /** With its length, a group of frames fits into one record. */
+    /** A group of frames, including its length prefix, fits into one TLS record. */
     private static final int GROUP_BYTES = (16 << 10) - Integer.BYTES;
 
-    /** One record fits, also with a second session for the operator's certificates. */
+    /** Large enough for one record, even with a second session for the operator's certificates. */
     private static final int PIECE_BYTES = 17 << 10;
 
     /** The dialer updates the keys of both ends every hour. */
@@ -32,7 +32,7 @@ final class TlsCipher implements LinkCipher {
     private final TlsSession session;
     private final WireWriter group = new WireWriter(FrameBytes.LONGEST);
 
-    /** The beginning of a group of frames. */
+    /** The bytes of an incomplete group of frames. */
     private ByteBuffer unread = ByteBuffer.allocate(0);
 
     private boolean hasGreeted;
@@ -40,7 +40,7 @@ final class TlsCipher implements LinkCipher {
     private boolean hasFailed;
     private long pings;
 
-    /** @param certified whether the pipe has checked the operator's certificates */
+    /** @param certified whether the pipe has already verified the operator's certificates */
     TlsCipher(TlsPeer peer, Role role, boolean certified) throws LinkRefusedException {
         this.role = role;
         TlsSession.Side side = role == Role.DIALER ? TlsSession.Side.CLIENT : TlsSession.Side.SERVER;
@@ -73,7 +73,7 @@ final class TlsCipher implements LinkCipher {
         return outside;
     }
 
-    /** Returns the frames that go inside. */
+    /** Adds the outer handshake frames, and returns the frames to send inside TLS. */
     private List<Frame> greet(List<Frame> first, List<Frame> outside) {
         hasGreeted = true;
         if (role == Role.ACCEPTOR) {
@@ -118,12 +118,12 @@ final class TlsCipher implements LinkCipher {
         if (frame instanceof Frame.Message message && message.destination().equals(TLS)) {
             return read(message.body());
         } else if (frame instanceof Frame.Refused refused && !hasHeardInside) {
-            // The other end may have no session in which it could say why
+            // The remote end may have no TLS session in which to send the reason
             return List.of(new Frame.Refused(LinkRefusedException.unauthenticated(refused.reason())));
         } else if (frame instanceof Frame.Welcome || frame instanceof Frame.Proof) {
             return List.of();
         } else if (frame instanceof Frame.Accepted && hasHeardInside) {
-            // Not earlier, as the pipe now lifts its bounds for unauthenticated input
+            // Allowed only after decrypting data, because this frame lifts the pipe's limits for unauthenticated input
             return List.of();
         }
         throw LinkRefusedException.changedOnItsWay();
@@ -156,7 +156,7 @@ final class TlsCipher implements LinkCipher {
             int length = unread.getInt(unread.position());
             if (length < 0 || length > FrameBytes.LONGEST) {
                 throw new LinkRefusedException(
-                        Cause.TOO_LARGE, "it sent more than " + FrameBytes.LONGEST + " bytes at once.");
+                        Cause.TOO_LARGE, "it sent more than " + FrameBytes.LONGEST + " bytes in one batch.");
             } else if (length > unread.limit() - begin) {
                 break;
             }

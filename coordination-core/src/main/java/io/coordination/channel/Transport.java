@@ -3,31 +3,32 @@ package io.coordination.channel;
 import java.net.URI;
 
 /**
- * Opens pipes to other processes, and takes pipes from them.
+ * Opens pipes to other processes and accepts pipes from them.
  *
- * <p>Threads: any. Blocking: {@code listen} until the port is bound, {@code close} for a moment; {@code dial} never.
+ * <p>Thread-safe. {@code listen} blocks until the port is bound, {@code close} blocks briefly, and {@code dial} never
+ * blocks.
  */
 public interface Transport extends AutoCloseable {
 
     /**
-     * Takes pipes of other processes from now on.
+     * Starts accepting pipes from other processes.
      *
-     * @throws LinkException if that is not possible, such as when the port is in use
+     * @throws LinkException if the transport cannot listen, for example because the port is in use
      */
     void listen(Acceptor acceptor);
 
-    /** Begins to open a pipe; the listener is told whether it opens or not. */
+    /** Starts opening a pipe. The listener is notified of success or failure. */
     void dial(URI address, Pipe.Listener listener);
 
-    /** Closes all pipes and takes no more. Idempotent. */
+    /** Closes all pipes and stops accepting new ones. Idempotent. */
     @Override
     void close();
 
-    /** Takes pipes that other processes open. */
+    /** Accepts pipes opened by other processes. */
     @FunctionalInterface
     interface Acceptor {
 
-        /** {@return the listener of a new pipe, for which {@code opened} follows} */
+        /** {@return the listener for a new pipe, whose {@code opened} method is called next} */
         Pipe.Listener accept();
     }
 }

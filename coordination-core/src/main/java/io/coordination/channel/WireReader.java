@@ -5,9 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Reads the primitive types of {@code docs/wire.md}, each in the only way in which {@link WireWriter} writes it. No length that
- * came is relied on before so many bytes are known to be there. A method throws {@link MalformedMessageException} if the next bytes are not
- * of its type, or exceed its bound.
+ * Reads the primitive types of {@code docs/wire.md}, accepting only the canonical encoding that {@link WireWriter}
+ * produces. A received length is not trusted until that many bytes are known to be available. Methods throw
+ * {@link MalformedMessageException} if the next bytes are not of the expected type or exceed the given limit.
  */
 public class WireReader {
 
@@ -20,12 +20,12 @@ public class WireReader {
     private final int end;
     private int next;
 
-    /** Reads a message from its beginning. */
+    /** Creates a reader positioned at the start of a message. */
     protected WireReader(Body body) {
         this(body.array, body.offset, body.length());
     }
 
-    /** Reads this array, which is not copied. */
+    /** Creates a reader for the given array, which is not copied. */
     protected WireReader(byte[] bytes) {
         this(bytes, 0, bytes.length);
     }
@@ -37,12 +37,12 @@ public class WireReader {
         this.next = offset;
     }
 
-    /** {@return what these bytes are, for errors} */
+    /** {@return a description of the input, for error messages} */
     protected String source() {
         return "A message";
     }
 
-    /** {@return the next byte, 0 to 255} */
+    /** {@return the next byte, from 0 to 255} */
     public final int octet() throws MalformedMessageException {
         if (left() == 0) {
             throw malformed("it ends too early");
@@ -50,7 +50,7 @@ public class WireReader {
         return bytes[next++] & 0xFF;
     }
 
-    /** {@return a number of eight bytes} */
+    /** {@return a fixed-length number of eight bytes} */
     public final long fixed() throws MalformedMessageException {
         long value = 0;
         for (int i = 0; i < Long.BYTES; i++) {
@@ -59,7 +59,7 @@ public class WireReader {
         return value;
     }
 
-    /** {@return a number from 0 to {@code most}} */
+    /** {@return a number from 0 to {@code max}} */
     public final long number(long most) throws MalformedMessageException {
         long value = groups();
         if (value < 0 || value > most) {
@@ -68,18 +68,18 @@ public class WireReader {
         return value;
     }
 
-    /** {@return a number that may be below 0} */
+    /** {@return a number that may be negative} */
     public final long signed() throws MalformedMessageException {
         long value = groups();
         return value >>> 1 ^ -(value & 1);
     }
 
-    /** {@return a number that was written as its distance from this reference} */
+    /** {@return a number that was written as an offset from the given reference} */
     public final long near(long reference) throws MalformedMessageException {
         return reference + signed();
     }
 
-    /** {@return a number from 0 to {@code most}, of one byte} */
+    /** {@return a single-byte number from 0 to {@code max}} */
     public final int choice(int most) throws MalformedMessageException {
         int value = octet();
         if (value > most) {
@@ -88,11 +88,11 @@ public class WireReader {
         return value;
     }
 
-    /** {@return how many elements follow, each of at least so many bytes} */
+    /** {@return the number of elements that follow, each at least {@code minBytes} long} */
     public final int count(int most, int leastBytes) throws MalformedMessageException {
         int count = (int) number(most);
         if (count > left() / leastBytes) {
-            throw malformed(count + " of something cannot be in the " + left() + " bytes that are left");
+            throw malformed(count + " elements cannot fit into the " + left() + " bytes that are left");
         }
         return count;
     }
@@ -104,19 +104,19 @@ public class WireReader {
         }
         String text = new String(bytes, next, size, StandardCharsets.UTF_8);
         if (text.length() > mostCharacters) {
-            throw malformed("a text has " + text.length() + " characters, and may have " + mostCharacters);
+            throw malformed("a text has " + text.length() + " characters, but the maximum is " + mostCharacters);
         }
-        // Decoding replaces bytes that are no UTF-8 by this character
+        // Decoding replaces invalid UTF-8 with this character
         if (text.indexOf(REPLACEMENT) >= 0
                 && !Arrays.equals(
                         text.getBytes(StandardCharsets.UTF_8), Arrays.copyOfRange(bytes, next, next + size))) {
-            throw malformed("a text is no UTF-8");
+            throw malformed("a text is not valid UTF-8");
         }
         next += size;
         return text;
     }
 
-    /** {@return whether this text follows, and was skipped} Finds only short texts in ASCII. */
+    /** {@return whether the given text came next and was skipped} Matches only short ASCII strings. */
     protected final boolean skipText(String text) {
         if (left() <= text.length() || bytes[next] != text.length()) {
             return false;
@@ -130,35 +130,34 @@ public class WireReader {
         return true;
     }
 
-    /** {@return an array of its own} */
+    /** {@return a copy of the next byte array} */
     public final byte[] bytes(int most) throws MalformedMessageException {
         int size = count(most, 1);
         next += size;
         return Arrays.copyOfRange(bytes, next - size, next);
     }
 
-    /** {@return what {@link #bytes} would return, as a part of what is read} */
+    /** {@return the same bytes as {@link #bytes}, as a view of the input instead of a copy} */
     public final Body body(int most) throws MalformedMessageException {
         int size = count(most, 1);
         next += size;
         return Body.of(bytes, next - size, size);
     }
 
-    /** Refuses bytes that are left over. */
+    /** Verifies that no unread bytes remain. */
     public final void end() throws MalformedMessageException {
         if (left() != 0) {
             throw malformed(left() + " bytes are left over");
         }
     }
 
-    /** {@return the exception for bytes that are no message} */
+    /** {@return an exception that reports malformed input} */
     public final MalformedMessageException malformed(String problem) {
         return new MalformedMessageException(
-                source() + " is malformed at byte " + (next - begin) + ": " + LogText.of(problem)
-                        + ". It is dropped. If it comes again, check that both run versions that understand each other.");
+                source() + " is malformed at byte " + (next - begin) + ": " + LogText.of(problem) + ". It is dropped. If this happens again, check that both instances run compatible" + " versions.");
     }
 
-    /** {@return whether something follows} */
+    /** {@return whether unread bytes remain} */
     public final boolean hasMore() {
         return left() > 0;
     }
@@ -173,13 +172,13 @@ public class WireReader {
             int group = octet();
             value |= (long) (group & 0x7F) << shift;
             boolean isLast = group < 0x80;
-            // Nine groups have 63 of the 64 bits
+            // Nine groups hold 63 of the 64 bits
             if (shift == LAST_SHIFT && group > 1) {
                 throw malformed("a number has more than 64 bits");
             }
             if (isLast) {
                 if (group == 0 && shift > 0) {
-                    throw malformed("a number is longer than it has to be");
+                    throw malformed("a number is not in its shortest encoding");
                 }
                 return value;
             }

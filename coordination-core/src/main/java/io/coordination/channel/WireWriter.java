@@ -6,7 +6,10 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Writes the primitive types of {@code docs/wire.md}. A value out of its bounds is a bug of the caller: {@link IllegalArgumentException}. */
+/**
+ * Writes the primitive types of {@code docs/wire.md}. A value outside its bounds is a programming error and causes an
+ * {@link IllegalArgumentException}.
+ */
 public class WireWriter {
 
     private static final int TYPICAL = 128;
@@ -16,59 +19,61 @@ public class WireWriter {
     private byte[] bytes;
     private int length;
 
-    /** A writer of one message of at most {@link Body#LONGEST} bytes. */
+    /** Creates a writer for one message of at most {@link Body#LONGEST} bytes. */
     public WireWriter() {
         this(Body.LONGEST);
     }
 
-    /** A writer of at most so many bytes. */
+    /** Creates a writer with the given maximum length in bytes. */
     public WireWriter(int longest) {
         this(longest, TYPICAL);
     }
 
-    /** A writer of at most so many bytes, with room for the expected ones. */
+    /** Creates a writer with the given maximum length and initial capacity in bytes. */
     public WireWriter(int longest, int expected) {
         this.longest = longest;
         this.bytes = new byte[Math.min(longest, expected)];
     }
 
-    /** Writes one byte, 0 to 255. */
+    /** Writes one byte, from 0 to 255. */
     public final void octet(int value) {
         room(1);
         bytes[length++] = (byte) value;
     }
 
-    /** Writes eight bytes, the highest first. */
+    /** Writes eight bytes in big-endian order. */
     public final void fixed(long value) {
         for (int shift = Long.SIZE - Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
             octet((int) (value >>> shift));
         }
     }
 
-    /** Writes a number from 0 to {@code most}. Small ones are short. */
+    /** Writes a number from 0 to {@code max}. Smaller numbers take fewer bytes. */
     public final void number(long value, long most) {
         if (value < 0 || value > most) {
             throw new IllegalArgumentException(
-                    "A number from 0 to " + most + " was to be sent, but it is " + value + ".");
+                    "The number to send must be from 0 to " + most + ", but is " + value + ".");
         }
         groups(value);
     }
 
-    /** Writes any number. Those near 0 are short. */
+    /** Writes a signed number. Numbers closer to 0 take fewer bytes. */
     public final void signed(long value) {
         groups(value << 1 ^ value >> Long.SIZE - 1);
     }
 
-    /** Writes a number as its distance from one that the reader knows. The distance may wrap: adding it wraps back. */
+    /**
+     * Writes a number as an offset from a reference that the reader knows. The offset may overflow, because adding it
+     * back restores the value.
+     */
     public final void near(long value, long reference) {
         signed(value - reference);
     }
 
-    /** Writes a text as UTF-8, after its length. */
+    /** Writes a length-prefixed UTF-8 string. */
     public final void text(String text, int mostCharacters) {
         if (text.length() > mostCharacters) {
-            throw new IllegalArgumentException("A text of at most " + mostCharacters
-                    + " characters was to be sent, but it has " + text.length() + ".");
+            throw new IllegalArgumentException("The text to send must have at most " + mostCharacters + " characters, but has " + text.length() + ".");
         }
         if (isAscii(text)) {
             bytes(text.getBytes(StandardCharsets.US_ASCII));
@@ -78,7 +83,7 @@ public class WireWriter {
         try {
             encoded = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text));
         } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException("A text has half a character, and cannot be sent: " + text, e);
+            throw new IllegalArgumentException("The text contains an unpaired surrogate and cannot be sent: " + text, e);
         }
         append(encoded.array(), encoded.arrayOffset(), encoded.remaining());
     }
@@ -92,12 +97,12 @@ public class WireWriter {
         return true;
     }
 
-    /** Writes an array, after its length. */
+    /** Writes a length-prefixed array. */
     public final void bytes(byte[] value) {
         append(value, 0, value.length);
     }
 
-    /** Writes a message, after its length. */
+    /** Writes a length-prefixed message. */
     public final void bytes(Body value) {
         append(value.array, value.offset, value.length());
     }
@@ -109,36 +114,39 @@ public class WireWriter {
         length += size;
     }
 
-    /** {@return how many bytes were written} */
+    /** {@return the number of bytes written} */
     public final int length() {
         return length;
     }
 
-    /** {@return what was written, as a message} Nothing more is to be written then. */
+    /** {@return the written bytes as a message} The writer must not be used afterward. */
     public final Body body() {
         return bytes.length - length <= TYPICAL + length / 16 ? Body.of(bytes, 0, length) : Body.of(toBytes());
     }
 
-    /** {@return what was written, not copied} The writer is empty again, and its next write overwrites these bytes. */
+    /**
+     * {@return the written bytes, without copying them} This resets the writer, so the next write overwrites the
+     * returned bytes.
+     */
     public final Body drain() {
         Body written = Body.of(bytes, 0, length);
         length = 0;
         return written;
     }
 
-    /** As {@link #drain}, but of any length, and the caller may change the bytes. */
+    /** Like {@link #drain}, but the result may have any length and the caller may modify it. */
     final ByteBuffer drainBuffer() {
         ByteBuffer written = ByteBuffer.wrap(bytes, 0, length);
         length = 0;
         return written;
     }
 
-    /** {@return an array of its own} */
+    /** {@return a copy of the written bytes} */
     public final byte[] toBytes() {
         return Arrays.copyOf(bytes, length);
     }
 
-    /** Seven bits in each byte, the lowest first; the highest bit says that another follows. */
+    /** Writes seven bits per byte, least significant first. The high bit indicates that another byte follows. */
     private void groups(long value) {
         long left = value;
         while ((left & ~0x7FL) != 0) {
@@ -150,7 +158,7 @@ public class WireWriter {
 
     private void room(int more) {
         if (length + more > longest) {
-            throw new IllegalArgumentException("More than " + longest + " bytes were to be sent at once.");
+            throw new IllegalArgumentException("The data to send must not be longer than " + longest + " bytes.");
         }
         if (length + more > bytes.length) {
             bytes = Arrays.copyOf(bytes, Math.max(length + more, 2 * bytes.length));

@@ -1,4 +1,7 @@
-/** Messages between the processes of a cluster, over links whose ends prove who they are. Begin reading at {@code Channel}, then {@code Link}. */
+/**
+ * Messaging between the processes of a cluster over mutually authenticated links. Start reading at {@code Channel},
+ * then {@code Link}.
+ */
 @NullMarked
 package io.coordination.channel;
 

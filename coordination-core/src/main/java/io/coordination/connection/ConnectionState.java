@@ -9,23 +9,24 @@ import org.jspecify.annotations.Nullable;
 
 /** The state of a connection. */
 public enum ConnectionState {
-    /** It was not opened yet, or was closed on purpose. */
+    /** The connection has not been opened yet, or was closed deliberately. */
     DISCONNECTED,
-    /** It is being opened for the first time, or again after it had failed. */
+    /** The connection is being opened for the first time, or again after it failed. */
     CONNECTING,
-    /** It works. */
+    /** The connection is established. */
     CONNECTED,
-    /** It was cut, and is being opened again. */
+    /** The connection was lost and is being reopened. */
     RECONNECTING,
-    /** It could not be opened, and is not being tried now. */
+    /** The connection could not be opened and is not currently being retried. */
     FAILED,
-    /** It was closed for good. */
+    /** The connection is permanently closed. */
     CLOSED;
 
     /**
-     * {@return the allowed transitions, without actions} For actions, define the same states and transitions yourself.
+     * {@return the allowed transitions, without actions} To add actions, define the same states and transitions
+     * yourself.
      *
-     * @param name of the definition, for people, meters and logs
+     * @param name the name of the definition, used for display, meters and logs
      */
     public static StateDefinition<ConnectionState, Void> definition(String name) {
         StateDefinitionBuilder<ConnectionState, Void> builder = StateDefinition.named(name);
@@ -45,11 +46,11 @@ public enum ConnectionState {
                 .build();
     }
 
-    /** Returns the next state of the connection to the other instances; null if this one is right. */
+    /** Returns the next state of the connection to the other instances, or null if the state is up to date. */
     @Nullable
     ConnectionState nextOfLinks(List<Member> members, boolean areDiscovered) {
         boolean isHopeless = members.stream().allMatch(member -> member.state() == MemberState.GONE);
-        // The only copy of an application lacks no link
+        // The only instance of an application is not missing any link
         boolean isLinked =
                 members.stream().anyMatch(member -> member.state() == MemberState.UP) || isHopeless && areDiscovered;
         ConnectionState withoutLink = isHopeless ? FAILED : null;

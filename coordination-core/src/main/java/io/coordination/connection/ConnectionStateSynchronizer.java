@@ -6,45 +6,49 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Tells every instance the states of the connections of all. Each connection belongs to one instance, which changes its state and tells the others in causal order.
+ * Shares connection states among all instances. Each connection belongs to one instance, which changes its state and
+ * notifies the others in causal order.
  *
- * <p>Threads: any.
+ * <p>Thread-safe.
  */
 public interface ConnectionStateSynchronizer extends AutoCloseable {
 
-    /** The connection that every instance has: its links to the others. */
+    /** The name of the connection that every instance has, which represents its links to the other instances. */
     String INSTANCES = "instances";
 
     /**
-     * Adds a connection of this instance, which begins as {@link ConnectionState#DISCONNECTED}.
+     * Registers a connection of this instance, initially {@link ConnectionState#DISCONNECTED}.
      *
-     * @param name unique within this instance
-     * @return changes its state
+     * @param name a name that is unique within this instance
+     * @return the manager used to change the connection's state
      */
     default AtomicStateManager<ConnectionState, Void> register(String name) {
         return register(name, ConnectionState.definition(name));
     }
 
     /**
-     * Adds a connection whose transitions have actions.
+     * Registers a connection whose transitions have actions.
      *
-     * @param <E> the type of its events
-     * @param name unique within this instance
-     * @return changes its state
-     * @throws IllegalArgumentException if there is one of this name, or there are too many
+     * @param <E> the event type
+     * @param name a name that is unique within this instance
+     * @return the manager used to change the connection's state
+     * @throws IllegalArgumentException if the name is already in use or there are too many connections
      */
     <E> AtomicStateManager<ConnectionState, E> register(String name, StateDefinition<ConnectionState, E> definition);
 
-    /** {@return the connections that this instance knows, its own first} */
+    /** {@return the connections known to this instance, its own first} */
     List<ConnectionStatus> connections();
 
-    /** Tells a watcher of each change from now on, of all instances. It must not block. Closing the result removes it. */
+    /**
+     * Notifies the watcher of every subsequent change on any instance. The watcher must not block. Closing the result
+     * removes it.
+     */
     Subscription watch(Consumer<? super ConnectionStatus> watcher);
 
-    /** Begins to send and receive states. Call it before the messages start. Idempotent. */
+    /** Starts sending and receiving states. Call this before messaging starts. Idempotent. */
     void start();
 
-    /** Closes the connections of this instance, and tells the others. Idempotent. */
+    /** Closes the connections of this instance and notifies the other instances. Idempotent. */
     @Override
     void close();
 

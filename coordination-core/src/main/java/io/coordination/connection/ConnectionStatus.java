@@ -4,14 +4,14 @@ import io.coordination.ProcessId;
 import java.time.Duration;
 
 /**
- * The state of a connection, as this instance knows it.
+ * The state of a connection, as known to this instance.
  *
- * @param owner the only process that can change it
- * @param name unique within its owner
- * @param state the last one that its owner told
- * @param version how often it has changed
- * @param age how long ago this instance heard of that state
- * @param isSuspected whether there is no link to the owner now, so that the state may be outdated
+ * @param owner the only process that can change the state
+ * @param name the name, unique within its owner
+ * @param state the last state that the owner reported
+ * @param version the number of state changes
+ * @param age the time since this instance received that state
+ * @param isSuspected whether there is currently no link to the owner, so that the state may be stale
  */
 public record ConnectionStatus(
         ProcessId owner, String name, ConnectionState state, long version, Duration age, boolean isSuspected) {}

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Builds a {@link ConnectionStateSynchronizer}. Not safe for several threads. */
+/** Builds a {@link ConnectionStateSynchronizer}. Not thread-safe. */
 public final class ConnectionsBuilder {
 
     final ProcessId self;
@@ -29,38 +29,38 @@ public final class ConnectionsBuilder {
 
     Executor workers = Workers.onDemand("coordination-connections");
 
-    /** The codec of the messages has to know texts. */
+    /** Creates a builder. The codec of {@code messages} must support strings. */
     public ConnectionsBuilder(ProcessId self, CrossInstanceSynchronizer messages, StateManagers managers) {
         this.self = Objects.requireNonNull(self, "self");
         this.messages = Objects.requireNonNull(messages, "messages");
         this.managers = Objects.requireNonNull(managers, "managers");
     }
 
-    /** {@return this builder} Sets the links to the other instances, which are the first connection. */
+    /** {@return this builder} Sets the links to the other instances, which are registered as the first connection. */
     public ConnectionsBuilder channel(Channel value) {
         channel = Objects.requireNonNull(value, "channel");
         return this;
     }
 
-    /** {@return this builder} Replaces the clocks of this machine; a given {@link #scheduler} must use the same. */
+    /** {@return this builder} Replaces the system clocks. A custom {@link #scheduler} must use the same time source. */
     public ConnectionsBuilder timeSource(TimeSource value) {
         time = Objects.requireNonNull(value, "time");
         return this;
     }
 
-    /** {@return this builder} Replaces the timer. It is not closed with the synchronizer. */
+    /** {@return this builder} Replaces the scheduler, which is not closed with the synchronizer. */
     public ConnectionsBuilder scheduler(Scheduler value) {
         scheduler = Objects.requireNonNull(value, "scheduler");
         return this;
     }
 
-    /** {@return this builder} Replaces the threads on which the state of the links changes. */
+    /** {@return this builder} Replaces the executor that updates the state of the links. */
     public ConnectionsBuilder workers(Executor value) {
         workers = Objects.requireNonNull(value, "workers");
         return this;
     }
 
-    /** {@return a synchronizer that is not started} */
+    /** {@return an unstarted synchronizer} */
     public ConnectionStateSynchronizer build() {
         return new PublishedConnections(this);
     }

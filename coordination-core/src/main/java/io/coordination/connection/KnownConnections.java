@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The last report of each connection, and the own reports that are still to be published. A pure state machine. */
+/** Tracks the latest report for each connection, and this instance's unpublished reports. A pure state machine. */
 final class KnownConnections {
 
-    /** The most connections of one instance. */
+    /** The maximum number of connections per instance. */
     static final int MOST_NAMES = 100;
 
-    /** Reports of more instances are dropped until another one has gone. */
+    /** Reports from additional instances are dropped until one of the known instances has gone. */
     static final int MOST_OWNERS = 512;
 
     private static final long TRIES_AGAIN = Duration.ofSeconds(1).toNanos();
@@ -21,7 +21,7 @@ final class KnownConnections {
     private final Outlet outlet;
     private final Map<String, Owner> owners = new TreeMap<>();
 
-    /** By the name of the connection. A later report replaces an earlier one. */
+    /** Keyed by connection name. A later report replaces an earlier report. */
     private final Map<String, Report> unpublished = new TreeMap<>();
 
     private long publishAt = Alarm.NEVER;
@@ -35,14 +35,14 @@ final class KnownConnections {
 
     private record Owner(ProcessId process, Map<String, Heard> connections) {}
 
-    /** @param at in nanoseconds */
+    /** @param at the time of receipt, in nanoseconds */
     record Heard(Report report, long at) {}
 
     KnownConnections(Outlet outlet) {
         this.outlet = outlet;
     }
 
-    /** A connection of this instance has changed. */
+    /** Records a state change of one of this instance's connections. */
     void changed(Report report, long now) {
         hear(report, now);
         unpublished.put(report.name(), report);
@@ -54,7 +54,7 @@ final class KnownConnections {
         publishAt = Math.min(publishAt, now + TRIES_AGAIN);
     }
 
-    /** Returns when the next tick is due. */
+    /** Returns the time at which the next tick is due. */
     long tick(long now) {
         if (publishAt <= now) {
             publishAt = Alarm.NEVER;
@@ -64,7 +64,7 @@ final class KnownConnections {
         return publishAt;
     }
 
-    /** Drops the report if it is older than the last one, or if there are too many. */
+    /** Drops the report if it is stale or a limit has been reached. */
     void hear(Report report, long now) {
         String node = report.owner().nodeId();
         Owner owner = owners.get(node);
@@ -72,7 +72,7 @@ final class KnownConnections {
             if (owner == null && owners.size() >= MOST_OWNERS) {
                 return;
             }
-            // The connections of an earlier process of the node have gone with it
+            // A new process of the instance discards the connections of its predecessor
             owner = new Owner(report.owner(), new TreeMap<>());
             owners.put(node, owner);
         }
@@ -88,7 +88,7 @@ final class KnownConnections {
         }
     }
 
-    /** Keeps only the connections of some nodes. */
+    /** Keeps only the connections of the given instances. */
     void retain(List<String> nodes) {
         owners.keySet().retainAll(nodes);
     }

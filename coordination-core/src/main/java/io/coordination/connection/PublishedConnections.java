@@ -34,7 +34,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The shell of {@link KnownConnections}: it sends reports as causal messages, and tells the watchers. */
+/** Runs the {@link KnownConnections} state machine, sends its reports as causal messages, and notifies the watchers. */
 final class PublishedConnections implements ConnectionStateSynchronizer {
 
     static final String TOPIC = "coordination.connections";
@@ -51,7 +51,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
     private final Stepper stepper;
     private final List<Consumer<? super ConnectionStatus>> watchers = new CopyOnWriteArrayList<>();
 
-    // Only used in steps
+    // Accessed only within stepper steps
     private final Map<String, AtomicStateManager<ConnectionState, ?>> own = new TreeMap<>();
     private final KnownConnections known = new KnownConnections(new Effects());
     private boolean isStarted;
@@ -70,21 +70,21 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
     public <E> AtomicStateManager<ConnectionState, E> register(
             String name, StateDefinition<ConnectionState, E> definition) {
         if (name.isBlank() || name.chars().anyMatch(Character::isISOControl)) {
-            throw new IllegalArgumentException("A connection has a name without control characters.");
+            throw new IllegalArgumentException("A connection name must not be blank or contain control characters.");
         }
         AtomicStateManager<ConnectionState, E> machine = managers.start(definition, name);
         stepper.act(now -> {
             if (own.containsKey(name)) {
                 throw new IllegalArgumentException(
-                        "There is a connection \"" + name + "\" already. Give this one another name.");
+                        "A connection named \"" + name + "\" already exists. Use a different name.");
             }
             if (own.size() >= KnownConnections.MOST_NAMES) {
                 throw new IllegalArgumentException(
-                        "There are " + KnownConnections.MOST_NAMES + " connections, which is all there may be.");
+                        "There are already " + KnownConnections.MOST_NAMES + " connections, which is the maximum.");
             }
             own.put(name, machine);
         });
-        // The machine calls this before its next transition, so the versions come in their order
+        // The state machine calls this before its next transition, so versions arrive in order
         Object unused = machine.watch((before, state) -> {
             Report report = new Report(self, name, machine.version(), state);
             stepper.act(now -> known.changed(report, now));
@@ -129,7 +129,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         }
     }
 
-    /** Gives all reports to an instance that starts later. */
+    /** Transfers all reports to an instance that starts later. */
     private final class Transfer implements StateTransfer<Body> {
 
         @Override
@@ -164,7 +164,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         }
     }
 
-    /** Repeats, as the links may have changed again meanwhile. */
+    /** Loops, because the links may have changed again in the meantime. */
     private void follow(AtomicStateManager<ConnectionState, Void> links) {
         try {
             ConnectionState next = next(links.state());
@@ -190,7 +190,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         members().forEach(member -> nodes.add(member.node()));
         return stepper.take(now -> {
             if (channel != null) {
-                // Nodes that have gone for good are members no more
+                // Instances that have left permanently are no longer members
                 known.retain(nodes);
             }
             return known.all().stream()
@@ -234,7 +234,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
         } catch (ExecutionException | TimeoutException late) {
-            // The others then suspect this connection
+            // The other instances will then mark this connection as suspected
         }
         stepper.close();
     }

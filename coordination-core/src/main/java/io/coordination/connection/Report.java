@@ -5,27 +5,27 @@ import io.coordination.runtime.LogText;
 import java.util.List;
 
 /**
- * The message of an instance about one of its connections. An instance that starts later gets all of them, a line each.
+ * An instance's message about one of its connections. An instance that starts later receives all reports, one per line.
  *
- * @param name has no line feed
+ * @param name the connection name, which must not contain a line feed
  */
 record Report(ProcessId owner, String name, long version, ConnectionState state) {
 
-    /** One line: incarnation, version, state, length of the node id, node id, name. */
+    /** Formats the report as one line: incarnation, version, state, length of the node id, node id, name. */
     String toText() {
         return owner.incarnation() + " " + version + " " + state + " "
                 + owner.nodeId().length() + " " + owner.nodeId() + name;
     }
 
-    /** @throws IllegalArgumentException if the text is no report */
+    /** @throws IllegalArgumentException if the text is not a valid report */
     static Report parse(String text) {
         String[] fields = text.split(" ", 5);
         if (fields.length < 5) {
-            throw new IllegalArgumentException("This says nothing of a connection: " + LogText.of(text));
+            throw new IllegalArgumentException("Malformed connection report: " + LogText.of(text));
         }
         int length = Integer.parseInt(fields[3]);
         if (length < 0 || length >= fields[4].length()) {
-            throw new IllegalArgumentException("This names no connection: " + LogText.of(text));
+            throw new IllegalArgumentException("The report has no connection name: " + LogText.of(text));
         }
         return new Report(
                 new ProcessId(fields[4].substring(0, length), Long.parseLong(fields[0])),

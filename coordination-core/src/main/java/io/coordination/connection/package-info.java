@@ -1,4 +1,7 @@
-/** Every instance knows the states of the connections of all. Begin at {@link io.coordination.connection.ConnectionStateSynchronizer}. */
+/**
+ * Shares connection states among all instances. Start reading at
+ * {@link io.coordination.connection.ConnectionStateSynchronizer}.
+ */
 @NullMarked
 package io.coordination.connection;
 
