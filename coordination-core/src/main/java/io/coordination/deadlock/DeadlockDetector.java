@@ -25,10 +25,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Breaks deadlocks between linked instances that share a store. While this instance has {@linkplain LongWaits long waits}, it asks all instances twice a
- * second for the holders that block them. It refuses only its own waits. Losing a message only delays that.
+ * Breaks deadlocks between linked instances that share a store. While this instance has {@linkplain LongWaits long
+ * waits}, it queries all instances twice a second for the holders that block those waits. It aborts only its own waits.
+ * A lost message only delays detection.
  *
- * <p>Threads: any. Blocking: never.
+ * <p>Thread-safe and non-blocking.
  */
 public final class DeadlockDetector implements AutoCloseable {
 
@@ -53,21 +54,21 @@ public final class DeadlockDetector implements AutoCloseable {
     }
 
     /**
-     * Starts a detector. This must happen before the channel opens its links.
+     * Starts a detector. Must be called before the channel opens its links.
      *
-     * @param self the process of the channel and of the lock manager
+     * @param self the process id that the channel and the lock manager use
      */
     public static DeadlockDetector start(
             ProcessId self, LongWaits waits, Channel channel, TimeSource time, Scheduler scheduler) {
         DeadlockDetector detector = new DeadlockDetector(self, waits, channel, time, scheduler);
         channel.receive(DESTINATION, detector::received);
         waits.onLongWait(detector::wake);
-        // A wait may be long already
+        // There may already be a long wait
         detector.wake();
         return detector;
     }
 
-    /** Stops asking. */
+    /** Stops the detector. */
     @Override
     public void close() {
         stepper.close();
@@ -96,7 +97,7 @@ public final class DeadlockDetector implements AutoCloseable {
         }
     }
 
-    /** Asks this instance and the others, and refuses own victims. */
+    /** Queries this instance and the others, and aborts the waits of victims in this instance. */
     private void ask(List<Resource> first) {
         List<Resource> all = new ArrayList<>();
         for (List<Resource> next = first; !next.isEmpty(); next = known.answered(known.round(), ownHolds(next))) {
@@ -126,7 +127,7 @@ public final class DeadlockDetector implements AutoCloseable {
 
     private void sendToAll(List<Body> bodies) {
         for (Member member : channel.members()) {
-            // An instance without a detector would warn of the message
+            // An instance without a detector would log a warning about the message
             if (member.linked() != null && channel.hasReceiver(member.node(), DESTINATION)) {
                 send(member.node(), bodies);
             }

@@ -8,14 +8,14 @@ import java.util.Map;
 /** A message between two detectors. */
 sealed interface DeadlockMessage {
 
-    /** Asks which of these resources are held by threads that wait long. */
+    /** Queries which of these resources are held by threads that have a long wait. */
     record Question(long round, List<Resource> resources) implements DeadlockMessage {}
 
     /**
-     * The holds that existed when a question arrived. Resources without such a hold are left out.
+     * The holds that existed when a request arrived. Resources without such a hold are omitted.
      *
-     * @param incarnation of the process that asked
-     * @param round of the question
+     * @param incarnation the incarnation of the requesting process
+     * @param round the round of the request
      */
     record Answer(long incarnation, long round, Map<Resource, List<Hold>> holds) implements DeadlockMessage {}
 }

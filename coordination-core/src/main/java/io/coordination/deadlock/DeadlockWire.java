@@ -22,10 +22,10 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** The messages of detectors as bytes; see {@code docs/wire.md}. */
+/** The binary encoding of detector messages; see {@code docs/wire.md}. */
 final class DeadlockWire {
 
-    /** A question or an answer is split into so many bodies at most. Further entries are left out. */
+    /** The maximum number of bodies into which a request or response is split. Further entries are omitted. */
     static final int MAXIMUM_BODIES = 4;
 
     private static final int QUESTION = 0;
@@ -51,7 +51,7 @@ final class DeadlockWire {
         });
     }
 
-    /** An entry is never split, and is left out if it is too long. That can only hide a deadlock. */
+    /** An entry is never split, and is omitted if it is too long. At worst, this hides a deadlock. */
     private static <T> List<Body> split(
             Collection<T> entries, BiConsumer<WireWriter, T> write, Consumer<WireWriter> header) {
         List<WireWriter> bodies = new ArrayList<>();
@@ -88,7 +88,7 @@ final class DeadlockWire {
         }
     }
 
-    /** Cuts the name, and replaces half surrogate pairs. */
+    /** Truncates the thread name, and replaces unpaired surrogates. */
     private static String sendable(String thread) {
         return new String(
                 thread.substring(0, Math.min(thread.length(), LONGEST_THREAD)).getBytes(UTF_8), UTF_8);

@@ -17,18 +17,19 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * The holds in all instances that the long waits of one instance depend on. A pure state machine, whose time is the number of its round.
+ * The holds, across all instances, on which the long waits of one instance depend. A pure state machine that measures
+ * time in rounds.
  *
- * <p>Answers describe different moments, so together they can show a cycle that never existed. A deadlock is <em>confirmed</em> when each of its holds
- * was reported again, for a question that left after all of them were known. A hold never comes back once it has ended, so they all existed when that
- * round began.
+ * <p>Responses describe different moments, so together they can show a cycle that never existed. A deadlock is
+ * <em>confirmed</em> once each of its holds has been reported again, in response to a request that was sent after all
+ * of them were known. A hold never reappears once it has ended, so all of them existed when that round began.
  */
 final class KnownHolds {
 
-    /** A round asks for so many resources at most, first for those of the oldest waits. */
+    /** The maximum number of resources queried in a round. The resources of the oldest waits come first. */
     static final int MAXIMUM_RESOURCES = 4_096;
 
-    /** An answer is forgotten so many rounds after its question. */
+    /** The number of rounds after its request for which a response is retained. */
     static final int ROUNDS_KEPT = 6;
 
     private final Map<Resource, Report> reports = new HashMap<>();
@@ -37,7 +38,7 @@ final class KnownHolds {
     private long round;
 
     /**
-     * The latest answer for a resource.
+     * The latest response for a resource.
      *
      * @param knownSince the round in which each hold was first received
      */
@@ -47,7 +48,7 @@ final class KnownHolds {
         return round;
     }
 
-    /** Begins the next round with the long waits of this instance. Returns the resources to ask for. */
+    /** Begins the next round with this instance's long waits. Returns the resources to query. */
     List<Resource> beginRound(List<Wait> waits) {
         round++;
         own = waits;
@@ -59,7 +60,7 @@ final class KnownHolds {
         return toAsk;
     }
 
-    /** Takes an answer of any instance, also of this one. Returns further resources to ask for in this round. */
+    /** Processes a response from any instance, including this one. Returns further resources to query in this round. */
     List<Resource> answered(long askedIn, Map<Resource, List<Hold>> answer) {
         List<Resource> toAsk = new ArrayList<>();
         if (askedIn > round || isForgotten(askedIn)) {
@@ -79,7 +80,7 @@ final class KnownHolds {
         return toAsk;
     }
 
-    /** The confirmed deadlocks between instances. Each instance finds the same victim in one of them. */
+    /** Returns the confirmed deadlocks between instances. All instances choose the same victim for a deadlock. */
     List<Deadlock> deadlocks() {
         return DeadlockSearch.from(own, this::holdsOf).stream()
                 .filter(deadlock -> spansInstances(deadlock) && isConfirmed(deadlock))
@@ -109,7 +110,7 @@ final class KnownHolds {
         return askedIn + ROUNDS_KEPT <= round;
     }
 
-    /** Adds the resources that a wait depends on, unless this round has asked for them. */
+    /** Adds the resources that a wait depends on, unless they have already been queried in this round. */
     private void follow(Wait start, List<Resource> toAsk) {
         Deque<Wait> left = new ArrayDeque<>(List.of(start));
         while (!left.isEmpty()) {

@@ -1,4 +1,7 @@
-/** Breaks deadlocks whose threads run in several linked instances. Begin at {@link io.coordination.deadlock.DeadlockDetector}. */
+/**
+ * Breaks deadlocks between threads on several linked instances. The entry point is
+ * {@link io.coordination.deadlock.DeadlockDetector}.
+ */
 @NullMarked
 package io.coordination.deadlock;
 

@@ -21,7 +21,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Holds the keys of this process, and decides from the registration of another one where to dial it and how to encrypt the link. */
+/**
+ * Holds this process's keys, and determines from another process's registration where to connect and how to encrypt the
+ * link.
+ */
 final class Contacts {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
 
@@ -33,7 +36,7 @@ final class Contacts {
     private final DirectTransport direct;
     private final LinkSecurity security;
 
-    /** Kept, as making a contact takes time. */
+    /** Cached because creating a contact is expensive. */
     private final Map<Registration, Contact> known = new HashMap<>();
 
     Contacts(ProcessKey key, String mailbox, DirectTransport direct, LinkSecurity security) {
@@ -64,13 +67,12 @@ final class Contacts {
         } catch (GeneralSecurityException | RuntimeException unusable) {
             return without(
                     process,
-                    "the registration of " + process + " cannot be used. Update one release after another. "
-                            + unusable);
+                    "the registration of " + process + " cannot be used. Update one release at a time. " + unusable);
         }
     }
 
     private Contact withTls(ProcessId process, Details details, String fingerprint) throws GeneralSecurityException {
-        // With both keys in it, a process in the middle cannot pass on the proofs of the operator's secret
+        // Including both keys prevents a man in the middle from relaying the proofs of the operator's secret
         String keys = Stream.of(key.fingerprint(), fingerprint).sorted().collect(Collectors.joining(" "));
         Secret secret = Secret.of(keys + " " + Objects.requireNonNullElse(security.secret(), ""));
         Encryption tls = new Encryption.Tls(key.towards(fingerprint, security.certificates()));
@@ -99,10 +101,13 @@ final class Contacts {
         return addresses;
     }
 
-    /** The process is a member without link, so that health and the page show it. Its secret is random. */
+    /**
+     * Returns a contact that can never link, so that the health indicator and the page still show the instance. Its
+     * secret is random.
+     */
     private static Contact without(ProcessId process, String problem) {
         String reason = LogText.of(problem);
-        log.warn("There can be no link: {}", reason);
+        log.warn("Cannot establish a link: {}", reason);
         return new Contact(process, List.of(), Secret.of(new SecureNonces().get()), new Encryption.Impossible(reason));
     }
 }

@@ -8,12 +8,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The details of a registration; see {@code docs/wire.md}. Release 0.2 takes every word after the mailbox for an address, but ignores its
- * fragment. So the fingerprint is the fragment of the first address.
+ * The details of a registration; see {@code docs/wire.md}. Release 0.2 treats every word after the mailbox as an
+ * address, but ignores URI fragments. The fingerprint is therefore stored as the fragment of the first address.
  *
- * @param legacyKey for the cipher of release 0.2; {@link #NO_KEY} if the process does not use it
- * @param fingerprint of the key for TLS; null for a copy of release 0.2
- * @param addresses for direct links
+ * @param legacyKey the key for the cipher of release 0.2; {@link #NO_KEY} if the process does not use that cipher
+ * @param fingerprint the fingerprint of the TLS key; null for an instance of release 0.2
+ * @param addresses the addresses for direct links
  */
 record Details(String legacyKey, @Nullable String fingerprint, String mailbox, List<URI> addresses) {
     static final String NO_KEY = "-";
@@ -25,13 +25,17 @@ record Details(String legacyKey, @Nullable String fingerprint, String mailbox, L
     private static final Pattern MAILBOX = Pattern.compile("[0-9a-f]{32}");
     private static final Pattern WITH_FINGERPRINT = Pattern.compile("(.*)#tls=([\\w-]{43})");
 
-    /** @throws IllegalArgumentException if the text has another format */
+    /**
+     * Parses the details.
+     *
+     * @throws IllegalArgumentException if the text is malformed
+     */
     static Details parse(String text) {
         require(text.length() <= LONGEST, "It must have at most " + LONGEST + " characters.");
         List<String> words = List.of(text.split(" "));
         require(
                 words.size() >= FIRST_ADDRESS && words.get(0).equals(VERSION),
-                "It must be of version " + VERSION + ".");
+                "It must have version " + VERSION + ".");
         require(MAILBOX.matcher(words.get(2)).matches(), "Its mailbox must be 32 hexadecimal digits.");
         List<String> addresses = new ArrayList<>(words.subList(FIRST_ADDRESS, words.size()));
         String fingerprint = null;

@@ -4,11 +4,17 @@ import io.coordination.channel.Transport;
 import java.net.URI;
 import java.util.List;
 
-/** A transport that finds its own addresses. If it cannot listen, it has none, and does not throw. */
+/**
+ * A transport that determines its own addresses. If it cannot listen, it has no addresses and does not throw an
+ * exception.
+ */
 public interface DirectTransport extends Transport {
-    /** {@return the addresses at which it listens; 360 characters at most} */
+    /** {@return the addresses on which this transport listens, at most 360 characters in total} */
     List<URI> addresses();
 
-    /** {@return the addresses of another process that are worth dialing from here, the best first} They are not to be trusted. */
+    /**
+     * {@return the addresses of another process that are worth dialing from this instance, best first} The registered
+     * addresses are untrusted input.
+     */
     List<URI> toDial(List<URI> registered);
 }

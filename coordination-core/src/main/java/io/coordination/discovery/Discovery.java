@@ -25,24 +25,25 @@ import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
 /**
- * Keeps this process registered, and tells its channel of the others. A process registers before it reads: so of two that start at
- * once, at least one finds the other. The links show which processes live; the registry only says where they are.
+ * Keeps this process registered, and reports the other processes to its channel. A process registers before it reads
+ * the registry, so if two start concurrently, at least one finds the other. The links show which processes are alive;
+ * the registry only provides their addresses.
  *
- * <p>Threads: any. Blocking: never; the store is called on the workers, one call at a time.
+ * <p>Thread-safe and non-blocking. The store is called on worker threads, one call at a time.
  */
 public final class Discovery {
-    /** The consequence and the remedy if a copy is {@link #unreachable}, for people. */
+    /** A human-readable description of the consequence and the remedy if an instance is {@link #unreachable}. */
     public static final String UNREACHABLE_ADVICE = UnreachableCopies.ADVICE;
 
     private static final Logger log = SanitizingLogger.named("io.coordination.discovery");
 
-    /** An entry lives for so many intervals. */
+    /** The lifetime of an entry, in renewal intervals. */
     private static final int LIFETIME = 3;
 
-    /** The registry is read at most so often in an interval, however many unknown processes dial. */
+    /** The maximum number of registry reads per interval, regardless of how many unknown processes connect. */
     private static final int MOST_READS = 40;
 
-    /** The store arbitrates by its own clock, so the clocks of processes do not matter. */
+    /** The store uses its own clock, so clock differences between processes do not matter. */
     private static final Duration ANY_DIFFERENCE = Duration.ofDays(100 * 365);
 
     private final ProcessId self;
@@ -57,12 +58,12 @@ public final class Discovery {
     private final Stepper stepper;
     private volatile @Nullable String problem;
 
-    // In the call of the store
+    // Accessed only during a store call
     private final Roster roster;
     private final UnreachableCopies unreachable = new UnreachableCopies();
     private @Nullable Contacts contacts;
 
-    // In steps
+    // Guarded by the stepper
     private CompletableFuture<@Nullable Void> nextCall = new CompletableFuture<>();
     private boolean isRunning;
     private boolean isCalling;
@@ -70,7 +71,7 @@ public final class Discovery {
     private long writeAt = Alarm.NEVER;
     private long mayReadAt;
 
-    /** Links with every registered process. */
+    /** Creates a discovery that links with every registered process. */
     public Discovery(
             ProcessId self,
             String cluster,
@@ -84,9 +85,10 @@ public final class Discovery {
     }
 
     /**
-     * The scheduler has the scale of {@code time}. The workers may block, and need four threads.
+     * Creates a discovery with the given link security. The scheduler must use the same time scale as {@code time}. The
+     * workers may block, and need four threads.
      *
-     * @throws LinkException if this runtime cannot make a key for TLS
+     * @throws LinkException if this runtime cannot generate a TLS key
      */
     public Discovery(
             ProcessId self,
@@ -124,28 +126,33 @@ public final class Discovery {
             return new ProcessKey();
         } catch (GeneralSecurityException | ProviderException e) {
             throw new LinkException(
-                    "This Java runtime cannot make a key on the curve P-256, so this copy could link with no other. Add the module"
-                            + " jdk.crypto.ec, or check the security providers.",
+                    "This Java runtime cannot generate a key on the curve P-256, so this instance" + " cannot link with any other. Add the module jdk.crypto.ec, or check the security" + " providers.",
                     e);
         }
     }
 
-    /** {@return the channel to the other processes} To be started before {@link #register}. */
+    /** {@return the channel to the other processes} Start it before calling {@link #register}. */
     public PeerChannel channel() {
         return channel;
     }
 
-    /** {@return why this process finds no others, for people; null if it does} */
+    /** {@return a human-readable reason why this process cannot discover others, or {@code null} if it can} */
     public @Nullable String problem() {
         return problem;
     }
 
-    /** {@return the copies that have stayed registered without a link for five renewals} A killed copy expires earlier. */
+    /**
+     * {@return the instances that have stayed registered without a link for five renewals} The registration of a killed
+     * instance expires before that.
+     */
     public List<Member> unreachable() {
         return unreachable.among(channel.members());
     }
 
-    /** {@return completes when the channel knows the others, or the store has failed} Registers, and stays registered. */
+    /**
+     * {@return a future that completes when the channel knows the other processes, or the store has failed} Registers
+     * this process, and keeps it registered.
+     */
     public CompletableFuture<@Nullable Void> register() {
         return stepper.take(now -> {
             isRunning = true;
@@ -154,7 +161,10 @@ public final class Discovery {
         });
     }
 
-    /** {@return completes when the entry is removed, or the store has failed} Links stay. */
+    /**
+     * {@return a future that completes when the entry has been removed, or the store has failed} Existing links stay
+     * open.
+     */
     public CompletableFuture<@Nullable Void> unregister() {
         return stepper.take(now -> {
             isRunning = false;
@@ -163,7 +173,9 @@ public final class Discovery {
         });
     }
 
-    /** {@return completes when the farewells through the store are sent} Closes the channel. */
+    /**
+     * {@return a future that completes when the shutdown notices have been sent through the store} Closes the channel.
+     */
     public CompletableFuture<@Nullable Void> leave() {
         stepper.close();
         channel.close();
@@ -229,11 +241,11 @@ public final class Discovery {
         channel.discovered(contacts().of(roster.others()));
         String obstacle = roster.obstacle();
         if (obstacle == null && problem != null) {
-            log.info("This instance finds the others again.");
+            log.info("This instance can discover the other instances again.");
         }
         problem = obstacle == null
                 ? null
-                : "This instance shares locks, but has no links, and its messages reach no other: " + obstacle;
+                : "This instance shares locks, but has no links, and its messages reach no other" + " instance: " + obstacle;
         if (obstacle != null && tookPart) {
             log.error("{}", problem);
             channel.disconnect(obstacle);
@@ -250,8 +262,7 @@ public final class Discovery {
 
     private void failed(RuntimeException failure) {
         boolean isFirst = problem == null;
-        problem = "This instance finds no new instances until it can use the store again. Its direct links go on. "
-                + failure;
+        problem = "This instance cannot discover new instances until the store is available again." + " Its direct links keep working. " + failure;
         log.atLevel(isFirst ? Level.WARN : Level.DEBUG).log("{}", problem);
     }
 }

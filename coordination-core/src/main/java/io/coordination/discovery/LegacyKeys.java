@@ -11,7 +11,7 @@ import java.util.Base64;
 import java.util.Optional;
 import javax.crypto.KeyAgreement;
 
-/** Agrees with a copy of release 0.2 on the secret of its cipher (X25519, RFC 7748). */
+/** Performs the key agreement (X25519, RFC 7748) for the cipher used by instances of release 0.2. */
 final class LegacyKeys {
     private static final String ALGORITHM = "X25519";
 
@@ -21,7 +21,7 @@ final class LegacyKeys {
         this.pair = pair;
     }
 
-    /** Empty if this runtime lacks the algorithm, as in FIPS mode. */
+    /** Generates a key pair. Returns empty if this runtime lacks the algorithm, as in FIPS mode. */
     static Optional<LegacyKeys> generate() {
         try {
             return Optional.of(

@@ -5,21 +5,23 @@ import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The conditions that an operator sets for links, beyond a registration in the store.
+ * The requirements that an operator sets for links, in addition to a registration in the store.
  *
- * @param secret the other copy must know it too; null for none
- * @param certificates makes engines that show a certificate of this process, and check that of the other copy; null for none
- * @param legacyCipher whether this process links with copies of release 0.2; null if it does so where they meet the other conditions
+ * @param secret a secret that the other instance must also know; {@code null} for none
+ * @param certificates creates engines that present this process's certificate and verify the other instance's;
+ *     {@code null} for none
+ * @param legacyCipher whether this process links with instances of release 0.2; {@code null} to do so if they meet the
+ *     other requirements
  */
 public record LinkSecurity(
         @Nullable String secret,
         @Nullable Supplier<SSLEngine> certificates,
         @Nullable Boolean legacyCipher) {
 
-    /** Every registered copy may link. */
+    /** Allows every registered instance to link. */
     public static final LinkSecurity DEFAULT = new LinkSecurity(null, null, null);
 
-    /** Why there must be no link with a copy of release 0.2; null if there may be one. */
+    /** Returns the reason why links with instances of release 0.2 are rejected, or null if they are allowed. */
     @Nullable
     String objectionToLegacy() {
         if (legacyCipher == null) {
@@ -34,7 +36,7 @@ public record LinkSecurity(
         return certificates != null && legacyCipher == null;
     }
 
-    /** Leaves out the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "LinkSecurity";

@@ -4,29 +4,33 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Carries short texts between processes through a store.
+ * Carries short text messages between processes through a store.
  *
- * <p>Threads: one at a time for {@link #send}, and another one for {@link #poll}. Blocking: these two may, for a bounded time. Failure:
- * any unchecked exception. Order: texts of one sender to one address keep their order, and may be lost.
+ * <p>{@link #send} is called by one thread at a time, and {@link #poll} by another thread. Both may block for a bounded
+ * time, and may throw any unchecked exception. Messages from one sender to one address keep their order, but may be
+ * lost.
  */
 public interface Mailbox {
     /** {@return the address of this process: 32 random hexadecimal digits} */
     String address();
 
-    /** Hands the texts for this process to a receiver from now on, which does not block. */
+    /** Starts delivering the messages for this process to a receiver, which must not block. */
     void open(Consumer<String> receiver);
 
-    /** Sends these in their order, in few calls of the store. */
+    /** Sends the packets in order, using few store calls. */
     void send(List<Packet> packets);
 
-    /** {@return whether texts may come without a notification, so that this has to be called again} Fetches the texts that have come. */
+    /**
+     * {@return whether messages may arrive without a notification, in which case this method must be called again}
+     * Fetches the messages that have arrived.
+     */
     default boolean poll() {
         return false;
     }
 
-    /** A text of less than 8,000 characters of ASCII for an address. */
+    /** A message of fewer than 8,000 ASCII characters, with its destination address. */
     record Packet(String to, String text) {
-        /** The most characters of a text. */
+        /** The maximum length of a message, in characters. */
         public static final int MAXIMUM_LENGTH = 7_999;
     }
 }

@@ -9,12 +9,21 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Turns the texts of a store into the entries of a {@link Registry}. It skips unreadable ones, and warns once while there are any. Internal. */
+/**
+ * Converts the raw registrations of a store into {@link Registry} entries. Skips unreadable registrations, and logs one
+ * warning for as long as any exist. For internal use.
+ */
 public final class RegistrationReader {
-    /** A registry reads at most so many registrations. It prefers those that expire first, as running processes register for a short time. */
+    /**
+     * The maximum number of registrations that a registry reads. It prefers those that expire first, because running
+     * processes register for a short time.
+     */
     public static final int MAXIMUM_COUNT = 4 * Roster.MOST;
 
-    /** The most characters of a field. A registry cuts a longer field to one more, or later. */
+    /**
+     * The maximum length of a field, in characters. A registry may truncate a longer field, but must keep at least one
+     * character more than this.
+     */
     public static final int MAXIMUM_LENGTH = 512;
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
@@ -23,7 +32,7 @@ public final class RegistrationReader {
     private final String place;
     private volatile boolean hasWarned;
 
-    /** A registration as the store has it. A missing field is null. */
+    /** A registration as it is stored. A missing field is {@code null}. */
     public record Stored(
             String id,
             @Nullable String process,
@@ -31,7 +40,7 @@ public final class RegistrationReader {
             @Nullable String since,
             @Nullable String until) {}
 
-    /** Warnings name the place, such as "the table coordination_lock". */
+    /** Creates a reader whose warnings name the given location, such as "the table coordination_lock". */
     public RegistrationReader(String place) {
         this.place = place;
     }

@@ -5,31 +5,34 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The running processes of one application, in a store.
+ * A registry, kept in a store, of the running processes of one application.
  *
- * <p>Threads: one at a time. Blocking: may, for a bounded time. Failure: any unchecked exception; the call may have had its effect.
- * Order: a list contains every entry that was put before. Time: only the clock of the store counts.
+ * <p>Called by one thread at a time. Calls may block for a bounded time, and may throw any unchecked exception, in
+ * which case the call may still have taken effect. A list contains every entry that was put before it. Only the store's
+ * clock is used.
  */
 public interface Registry {
     /**
-     * Adds an entry, or lets it live longer.
+     * Adds an entry, or extends its lifetime.
      *
      * @param id 32 hexadecimal digits
-     * @param details at most 512 characters of ASCII
+     * @param details at most 512 ASCII characters
      */
     void put(String id, ProcessId process, String details, Duration lifetime);
 
-    /** Removes an entry, if it is there. */
+    /** Removes an entry if it exists. */
     void remove(String id);
 
-    /** {@return the entries that have not expired} Unreadable ones are skipped, and their number is bounded. */
+    /**
+     * {@return the entries that have not expired} Unreadable entries are skipped, and the number of entries is bounded.
+     */
     List<Entry> list();
 
     /**
-     * A registered process. Times are microseconds of the store's clock.
+     * A registered process. Times are in microseconds on the store's clock.
      *
-     * @param since when it was added
-     * @param until when it expires
+     * @param since the time at which the entry was added
+     * @param until the time at which the entry expires
      */
     record Entry(ProcessId process, String details, long since, long until) {}
 }

@@ -12,20 +12,23 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Decides from the registry with which processes this one links, whether it stays out, and how often it asks. Pure. */
+/**
+ * Determines from the registry which processes this process links with, whether it must refrain from linking, and how
+ * often it renews. Performs no I/O.
+ */
 final class Roster {
-    /** As many as a hub takes links. */
+    /** Equal to the maximum number of links that a hub accepts. */
     static final int MOST = 128;
 
     private static final Duration SHORTEST_INTERVAL = Duration.ofSeconds(2);
 
-    /** A renewal takes two statements: all processes together make eight a second at most. */
+    /** A renewal takes two statements, so all processes together run at most eight statements per second. */
     private static final Duration INTERVAL_FOR_EACH = Duration.ofMillis(250);
 
     private final ProcessId self;
     private final Map<String, Entry> others = new TreeMap<>();
 
-    /** Earlier processes with this node id: when they expired at the first look, by their details. */
+    /** For earlier processes with this node id, the expiry time that was first observed, keyed by their details. */
     private final Map<String, Long> namesakes = new HashMap<>();
 
     private @Nullable String obstacle;
@@ -45,26 +48,23 @@ final class Roster {
             if (entry.details().equals(ownDetails)) {
                 isEarlier = false;
             } else if (!entry.process().nodeId().equals(self.nodeId())) {
-                // The latest process of a node counts: an earlier one was probably killed
+                // The latest process with a node id wins, because an earlier one was probably killed
                 others.put(entry.process().nodeId(), entry);
                 if (isEarlier && others.size() >= MOST) {
-                    obstacle = MOST
-                            + " instances are linked already, which is the limit. Divide them with coordination.peers.cluster.";
+                    obstacle = MOST + " instances are already linked, which is the limit." + " Split them into clusters with coordination.peers.cluster.";
                 }
             } else if (isEarlier && hasRenewed(entry)) {
-                obstacle = LogText.of(entry.process().toString())
-                        + " runs with the same node id. Give each instance its own coordination.node-id, or leave the property out and"
-                        + " restart this one.";
+                obstacle = LogText.of(entry.process().toString()) + " is running with the same node id. Give each instance its own coordination.node-id," + " or remove the property and restart this instance.";
             }
         }
     }
 
-    /** Only a renewal shows that a process lives: the entry of a killed one stays for a while. */
+    /** Only a renewal proves that a process is alive, because the entry of a killed process remains for a while. */
     private boolean hasRenewed(Entry entry) {
         return namesakes.computeIfAbsent(entry.details(), details -> entry.until()) != entry.until();
     }
 
-    /** Why this process stays out; null if it takes part. */
+    /** Returns the reason why this process must not link, or null if it may. */
     @Nullable
     String obstacle() {
         return obstacle;
@@ -74,7 +74,7 @@ final class Roster {
         return obstacle == null ? others.values() : List.of();
     }
 
-    /** Between two renewals. */
+    /** Returns the interval between renewals. */
     Duration interval() {
         Duration ofAll = INTERVAL_FOR_EACH.multipliedBy(Math.min(others.size(), MOST) + 1L);
         return ofAll.compareTo(SHORTEST_INTERVAL) > 0 ? ofAll : SHORTEST_INTERVAL;

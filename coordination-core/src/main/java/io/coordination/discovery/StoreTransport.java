@@ -33,31 +33,39 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds pipes through the store to a transport. A pipe numbers its packets, and breaks if one is lost: links treat it like a socket.
- * A polled mailbox is read only while there is such a pipe.
+ * Extends a transport with pipes through the store. A pipe numbers its packets and breaks if one is lost, so links can
+ * treat it like a socket. A polled mailbox is read only while such a pipe exists.
  *
- * <p>No packet is authenticated here, so all that packets can make this process keep is bounded. Listeners run on a worker, as a handshake
- * must not hold up the timer or the thread that also receives wake-ups.
+ * <p>Packets are not authenticated here, so all memory that they can make this process retain is bounded. Listeners run
+ * on a worker, because a handshake must not block the timer or the thread that also receives wake-ups.
  */
 final class StoreTransport implements Transport {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
 
-    /** In base64, with its head, a packet fits into a notification of PostgreSQL. */
+    /** Chosen so that a Base64-encoded packet, including its header, fits into a PostgreSQL notification. */
     private static final int PACKET_BYTES = 5_700;
 
-    /** A write is cut into groups of frames. The receiver keeps the packets of a group until it is complete. */
+    /**
+     * A write is split into groups of frames. The receiver buffers the packets of a group until the group is complete.
+     */
     private static final int GROUP_BYTES = 20 << 10;
 
-    /** For the packets of all pipes that no listener has taken yet. Each of 128 copies may have an incomplete group. */
+    /**
+     * The limit for the packets of all pipes that no listener has consumed yet. Each of 128 instances may have an
+     * incomplete group.
+     */
     static final int MAXIMUM_KEPT_BYTES = 4 << 20;
 
-    /** Pipes that others have opened, and that no link has accepted yet. */
+    /** The maximum number of pipes that other processes have opened and that no link has accepted yet. */
     static final int MAXIMUM_UNACCEPTED = 32;
 
-    /** While more packets wait for the store, no pipe of another process is opened: its refusal would wait too. */
+    /**
+     * While more packets than this are waiting for the store, no incoming pipe is opened, because its rejection would
+     * have to wait too.
+     */
     static final int MAXIMUM_WAITING_PACKETS = 1_024;
 
-    /** A packet counts this beside its bytes. */
+    /** The overhead counted for each packet in addition to its bytes. */
     private static final int PACKET_OVERHEAD = 128;
 
     private static final int LONGEST_PACKET = 8_000;
@@ -67,7 +75,10 @@ final class StoreTransport implements Transport {
     private static final String LAST = "last";
     private static final String CLOSE = "close";
 
-    /** Sender, pipe, number, kind, bytes. The name of a pipe begins with the address of its dialer. */
+    /**
+     * Matches sender, pipe name, number, kind and data. The name of a pipe starts with the address of the process that
+     * dialed.
+     */
     private static final Pattern PACKET =
             Pattern.compile("([0-9a-f]{32}) ([0-9a-f]{33,52}) ([0-9]{1,18}) (more|last|close) (.*)");
 
@@ -77,7 +88,7 @@ final class StoreTransport implements Transport {
     private final Executor workers;
     private final Stepper stepper;
 
-    // In steps
+    // Guarded by the stepper
     private final Map<String, StorePipe> pipes = new LinkedHashMap<>();
     private final List<Mailbox.Packet> outgoing = new ArrayList<>();
     private final List<Runnable> whenSent = new ArrayList<>();
@@ -90,10 +101,14 @@ final class StoreTransport implements Transport {
     private int keptBytes;
     private int unaccepted;
 
-    /** A call of a listener, and the step that frees its part of the bounds afterwards. */
+    /** A listener call, and the action that afterwards releases its share of the limits. */
     private record Event(Runnable tell, Runnable free) {}
 
-    /** @param refusals is told the reason and the sender if a pipe is not opened */
+    /**
+     * Creates the transport.
+     *
+     * @param refusals receives the reason and the sender when a pipe is rejected
+     */
     StoreTransport(
             Transport direct,
             Mailbox mailbox,
@@ -129,7 +144,7 @@ final class StoreTransport implements Transport {
         events.add(new Event(() -> listener.opened(pipe), () -> {}));
     }
 
-    /** Each link closes its pipe itself, after its farewell. */
+    /** Leaves the pipes open: each link closes its own pipe after sending its shutdown notice. */
     @Override
     public void close() {
         stepper.act(now -> isClosed = true);
@@ -137,7 +152,7 @@ final class StoreTransport implements Transport {
         direct.close();
     }
 
-    /** Completes when the present writes are sent, and the ones that waited for them. */
+    /** Returns a future that completes when the current writes, and the writes queued behind them, have been sent. */
     CompletableFuture<@Nullable Void> flushed() {
         return sent().thenCompose(first -> sent());
     }
@@ -151,7 +166,7 @@ final class StoreTransport implements Transport {
     private void received(String text, Acceptor acceptor) {
         Matcher packet = PACKET.matcher(text);
         if (text.length() >= LONGEST_PACKET || !packet.matches()) {
-            log.debug("A text that came through the store is no packet, and is dropped");
+            log.debug("Dropped a message from the store that is not a valid packet");
             return;
         }
         String from = packet.group(1);
@@ -174,7 +189,7 @@ final class StoreTransport implements Transport {
         });
         if (isRefused) {
             refusals.accept(
-                    "too many links through the store are being opened. A copy will try again.",
+                    "too many links through the store are being opened. The other instance will retry.",
                     Contact.STORE + ":" + from);
         }
     }
@@ -218,14 +233,14 @@ final class StoreTransport implements Transport {
         } catch (RuntimeException failure) {
             failed(failure);
         } finally {
-            // First, so that the next writes of all pipes go together
+            // Run the callbacks first, so that the next writes of all pipes are batched together
             done.forEach(Runnable::run);
             stepper.act(now -> isSending = false);
         }
     }
 
     private void tell(List<Event> due) {
-        // It logs a call that fails, and goes on
+        // The queue logs a failing call and continues
         EffectQueue calls = new EffectQueue();
         due.forEach(event -> calls.add(event.tell()));
         calls.run();
@@ -248,7 +263,7 @@ final class StoreTransport implements Transport {
 
     private void failed(RuntimeException failure) {
         stepper.act(now -> List.copyOf(pipes.values())
-                .forEach(pipe -> pipe.end("the store does not carry messages: " + failure.getMessage())));
+                .forEach(pipe -> pipe.end("the store cannot deliver messages: " + failure.getMessage())));
     }
 
     private final class StorePipe implements Pipe {
@@ -315,7 +330,7 @@ final class StoreTransport implements Transport {
                 try {
                     keep(Base64.getDecoder().decode(data));
                 } catch (IllegalArgumentException noBase64) {
-                    refuse(Cause.MALFORMED, "a packet is not in base64.");
+                    refuse(Cause.MALFORMED, "a packet is not valid Base64.");
                 }
                 if (kind.equals(LAST) && !isRefused) {
                     List<byte[]> parts = group;
@@ -338,7 +353,7 @@ final class StoreTransport implements Transport {
                 Collections.max(pipes.values(), Comparator.comparingInt(pipe -> pipe.groupBytes))
                         .refuse(
                                 Cause.TOO_LARGE,
-                                "more than " + MAXIMUM_KEPT_BYTES + " bytes from the store wait to be read.");
+                                "more than " + MAXIMUM_KEPT_BYTES + " bytes from the store are waiting to be read.");
             }
         }
 
@@ -352,7 +367,7 @@ final class StoreTransport implements Transport {
             }
         }
 
-        /** Reads nothing more. The link says why, and closes the pipe. */
+        /** Stops reading. The link reports the reason and closes the pipe. */
         private void refuse(Cause cause, String reason) {
             isRefused = true;
             dropGroup();
@@ -367,7 +382,7 @@ final class StoreTransport implements Transport {
 
         @Override
         public void close() {
-            stepper.act(now -> end("closed here."));
+            stepper.act(now -> end("closed by this instance."));
         }
 
         void end(String reason) {

@@ -16,30 +16,28 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
 /**
- * Finds and logs the copies that stay registered without a link. Time advances only with the renewals of this process, so a pause or an
- * outage of the store makes no copy unreachable.
+ * Detects and logs the instances that stay registered without a link. Time advances only with this process's renewals,
+ * so neither a pause nor a store outage makes an instance count as unreachable.
  *
- * <p>Threads: one at a time for {@link #update}, any for {@link #among}.
+ * <p>{@link #update} must be called by one thread at a time; {@link #among} is thread-safe.
  */
 final class UnreachableCopies {
 
-    static final String ADVICE = "The copies share locks, but have no link for messages."
-            + " Read the logs of both. They must have the same coordination.peers.secret and trust each other's certificates, if these are set."
-            + " The network must let one reach the port of the other, or the store must carry their messages.";
+    static final String ADVICE = "The instances share locks, but have no link for messages. Check the logs of both." + " They must have the same coordination.peers.secret and trust each other's certificates, if" + " these are set. The network must allow one to reach the port of the other, or the store must" + " carry their messages.";
 
     private static final Logger log = SanitizingLogger.named("io.coordination.discovery");
 
-    /** A killed copy stays registered for three intervals, and a new copy may need a second handshake. */
+    /** A killed instance stays registered for three intervals, and a new instance may need a second handshake. */
     private static final int GRACE_INTERVALS = 5;
 
     private Map<ProcessId, Duration> unlinkedFor = Map.of();
 
-    /** A killed copy may have registered when there were more copies, and so for a longer time. */
+    /** A killed instance may have registered when there were more instances, and therefore with a longer lifetime. */
     private Duration longestInterval = Duration.ZERO;
 
     private volatile Set<String> unreachable = Set.of();
 
-    /** To be called after each renewal, with the entries of other nodes that were just read. */
+    /** Must be called after each renewal, with the entries of the other instances that were just read. */
     void update(Collection<Entry> registered, List<Member> members, Duration interval) {
         longestInterval = interval.compareTo(longestInterval) > 0 ? interval : longestInterval;
         Duration grace = longestInterval.multipliedBy(GRACE_INTERVALS);
@@ -62,7 +60,7 @@ final class UnreachableCopies {
         unreachable = Set.copyOf(nodes);
     }
 
-    /** Returns the members that are unreachable, and have not linked since the last update. */
+    /** Returns the instances that are unreachable and have not linked since the last update. */
     List<Member> among(List<Member> members) {
         return members.stream()
                 .filter(member -> member.linked() == null && unreachable.contains(member.node()))
@@ -75,14 +73,14 @@ final class UnreachableCopies {
                 log.warn(
                         "{} is registered, but cannot be reached: {} {}",
                         member.node(),
-                        Objects.requireNonNullElse(member.problem(), "it is silent."),
+                        Objects.requireNonNullElse(member.problem(), "it does not respond."),
                         ADVICE);
             }
         }
         for (String node : unreachable) {
             Member member = members.get(node);
             if (member != null && member.linked() != null) {
-                log.info("{} is reached now.", node);
+                log.info("{} is now reachable.", node);
             } else if (!nodes.contains(node)) {
                 log.info("{} could not be reached, and is no longer registered.", node);
             }

@@ -1,4 +1,4 @@
-/** Identical copies of an application find each other in the store that keeps their locks. */
+/** Lets the instances of an application discover each other through the store that holds their locks. */
 @NullMarked
 package io.coordination.discovery;
 

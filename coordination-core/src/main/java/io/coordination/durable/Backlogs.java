@@ -22,7 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Answers operators from the tables. It also gives {@link KeptDeadLetters} the stored dead letters. */
+/** Serves operator queries from the tables, and provides the stored dead letters to {@link KeptDeadLetters}. */
 final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
 
     private static final int MAXIMUM = 1_000;
@@ -32,7 +32,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
     private final DurableStore store;
     private final String node;
 
-    /** The exceptions of this instance's latest dead letters, by their ids. */
+    /** The exceptions of this instance's most recent dead letters, by dead letter id. */
     private final Map<String, Throwable> causes = new LinkedHashMap<>();
 
     Backlogs(LocalTopics topics) {
@@ -83,7 +83,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
         return topics.hasTables() ? store.cursors().look("", List.of()) : List.of();
     }
 
-    /** Empty if the topic has no such listener. */
+    /** Returns empty if the topic has no such listener. */
     private Optional<TopicProgress> progressOf(String topic, String listener) {
         return progress().stream()
                 .filter(each -> each.topic().equals(topic)
@@ -94,7 +94,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
     @Override
     public List<StoredDeadLetter> deadLetters(@Nullable String listener, int maximum) {
         if (maximum < 1 || maximum > MAXIMUM) {
-            throw new IllegalArgumentException("maximum must be from 1 to " + MAXIMUM + ", but was " + maximum + ".");
+            throw new IllegalArgumentException("maximum must be between 1 and " + MAXIMUM + ", but was " + maximum + ".");
         }
         return find(new Filter(null, listener, null), maximum);
     }
@@ -108,12 +108,13 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
         return find(new Filter(id, null, null), 1).stream().anyMatch(letter -> redeliver(letter) != null);
     }
 
-    /** Returns the key of the message in the log; null if the letter is gone or on its way. */
+    /**
+     * Returns the key of the message in the log, or null if the letter no longer exists or is already being
+     * redelivered.
+     */
     private @Nullable String redeliver(StoredDeadLetter letter) {
         TopicProgress progress = progressOf(letter.topic(), letter.listener())
-                .orElseThrow(() -> new IllegalStateException("The dead letter cannot be redelivered, as the topic \""
-                        + LogText.of(letter.topic()) + "\" has no listener \"" + LogText.of(letter.listener())
-                        + "\". Start an instance with that listener, or discard the letter."));
+                .orElseThrow(() -> new IllegalStateException("The dead letter cannot be redelivered, because the topic \"" + LogText.of(letter.topic()) + "\" has no listener \"" + LogText.of(letter.listener()) + "\". Start an instance with that listener, or discard the letter."));
         String key = progress.find(letter.listener(), "").orElseThrow().kind() == Kind.ONCE
                 ? store.deadLetters().moveToLog(letter)
                 : store.deadLetters().copyToLog(letter, receiverOf(letter, progress));
@@ -121,7 +122,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
         return key;
     }
 
-    /** The instance that has failed, or else this one, or else any. */
+    /** Prefers the instance on which the letter failed, then this instance, then any running instance. */
     private String receiverOf(StoredDeadLetter letter, TopicProgress progress) {
         List<String> running =
                 progress.running(letter.listener()).stream().map(Cursor::node).toList();
@@ -180,7 +181,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
 
     @Override
     public @Nullable CompletionStage<MessageId> giveAgain(DeadLetter letter) {
-        // A listener that runs on each instance may have failed on several
+        // A listener that runs on each instance may have failed on several instances
         Stream<StoredDeadLetter> stored = find(new Filter(null, letter.subscriber(), letter.id()), MAXIMUM).stream()
                 .filter(each -> each.topic().equals(letter.topic()))
                 .sorted(Comparator.comparing(each -> !each.node().equals(node)));
@@ -195,7 +196,10 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
         return topics.confirmations.handled(letter.topic(), key, letter.id(), UNTIL_HANDLED);
     }
 
-    /** The application may have kept the letter elsewhere. A listener that runs once is not given it, as it may have handled it since. */
+    /**
+     * Stores a letter again that the application may have retained elsewhere. This is rejected for a listener that runs
+     * once, which may have handled the message in the meantime.
+     */
     private StoredDeadLetter storeAgain(DeadLetter letter) {
         boolean isOnce = progressOf(letter.topic(), letter.subscriber())
                 .flatMap(progress -> progress.find(letter.subscriber(), ""))
@@ -221,11 +225,10 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
     }
 
     private static IllegalStateException isGone(DeadLetter letter) {
-        return new IllegalStateException("The dead letter " + letter.id() + " of \"" + LogText.of(letter.subscriber())
-                + "\" cannot be redelivered: it was redelivered or discarded before.");
+        return new IllegalStateException("The dead letter " + letter.id() + " of \"" + LogText.of(letter.subscriber()) + "\" cannot be redelivered: it has already been redelivered or discarded.");
     }
 
-    /** Stands for an exception of another process. */
+    /** Represents an exception thrown in another process. */
     private static final class StoredFailure extends RuntimeException {
 
         private static final long serialVersionUID = 1L;

@@ -14,13 +14,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
-/** Waits until the running instances have handled messages of the log. It asks the database only while a caller waits. */
+/**
+ * Waits until the running instances have handled messages from the log. Queries the database only while a caller is
+ * waiting.
+ */
 final class Confirmations {
 
     private static final Duration PAUSE = Duration.ofMillis(25);
     private static final int KEYS_IN_A_QUERY = 512;
 
-    /** @param key of the message in the log */
+    /**
+     * A caller that waits for a message.
+     *
+     * @param key the key of the message in the log
+     */
     private record Waiter(String topic, String key, MessageId id, CompletableFuture<MessageId> stage) {}
 
     private final DurableContext context;
@@ -28,7 +35,7 @@ final class Confirmations {
     private final SerialTask task;
     private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
 
-    /** The positions that are known, by key. Only in the task. */
+    /** The known positions, by key. Accessed only by the task. */
     private final Map<String, Long> positions = new HashMap<>();
 
     Confirmations(DurableContext context, Executor executor) {
@@ -38,14 +45,17 @@ final class Confirmations {
                 "The confirmation of durable messages", this::check, executor, context.time(), context.scheduler());
     }
 
-    /** Fails with {@link NotConfirmedException} after the timeout. */
+    /**
+     * Returns a future that completes when the message is handled, or fails with {@link NotConfirmedException} after
+     * the timeout.
+     */
     CompletableFuture<MessageId> handled(String topic, String key, MessageId id, Duration timeout) {
         Waiter waiter = new Waiter(topic, key, id, new CompletableFuture<>());
         Scheduled late = context.scheduler()
                 .at(
                         context.time().nanos() + timeout.toNanos(),
                         () -> executor.execute(
-                                () -> fail(waiter, "is stored, but not handled in time. Its listeners still get it.")));
+                                () -> fail(waiter, "is stored, but was not handled in time." + " Its listeners will still receive it.")));
         waiters.add(waiter);
         Object unused = waiter.stage().whenComplete((done, failure) -> {
             waiters.remove(waiter);
@@ -70,7 +80,7 @@ final class Confirmations {
                 .limit(KEYS_IN_A_QUERY)
                 .toList();
         Map<String, Long> found = context.store().log().positions(unknown);
-        // A message that is gone was handled
+        // A message that is no longer in the log has been handled
         unknown.forEach(key -> positions.put(key, found.getOrDefault(key, -1L)));
         positions.values().removeIf(position -> position == 0);
         Map<String, Long> handled = context.store().cursors().look("", List.of()).stream()
@@ -81,7 +91,7 @@ final class Confirmations {
                 .toList();
         for (Waiter waiter : done) {
             waiters.remove(waiter);
-            // Code that depends on a stage may wait for another one
+            // Use the executor, because code that depends on one stage may wait for another stage
             executor.execute(() -> waiter.stage().complete(waiter.id()));
         }
         task.requestAfter(PAUSE);
@@ -89,7 +99,7 @@ final class Confirmations {
 
     void close() {
         Object unused = task.stop();
-        waiters.forEach(waiter -> fail(waiter, "is stored, and this instance shuts down. Its listeners still get it."));
+        waiters.forEach(waiter -> fail(waiter, "is stored, but this instance is shutting down. Its listeners will still receive it."));
     }
 
     private static void fail(Waiter waiter, String problem) {

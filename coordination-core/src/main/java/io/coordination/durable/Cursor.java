@@ -1,35 +1,42 @@
 package io.coordination.durable;
 
 /**
- * A position in the log of a topic, and who holds it.
+ * A position in the log of a topic, and its owner.
  *
- * @param listener empty for the cursors of the topic itself
- * @param node empty unless the cursor is that of an instance
- * @param seenAt the last heartbeat of an instance; otherwise when the cursor was created or registered
+ * @param listener the listener name; empty for the cursors of the topic itself
+ * @param node the node id; empty unless the cursor belongs to an instance
+ * @param seenAt for an instance, the time of its last heartbeat; otherwise the time at which the cursor was created or
+ *     registered
  */
 public record Cursor(Kind kind, String topic, String listener, String node, long position, long seenAt) {
 
     public enum Kind {
-        /** The last position that was given. */
+        /** The last position that was assigned. */
         HEAD,
-        /** Messages up to here may be deleted. The first listener of a topic begins after it. */
+        /** Messages up to this position may be deleted. The first listener of a topic starts after it. */
         START,
-        /** A listener that runs on each instance: some instance has handled each message up to here. */
+        /**
+         * A listener that runs on each instance. Every message up to this position has been handled by at least one
+         * instance.
+         */
         EACH,
-        /** A listener that runs once for the application: each message up to here is handled, or has a delivery. */
+        /**
+         * A listener that runs once per application. Every message up to this position has been handled or has a
+         * delivery.
+         */
         ONCE,
-        /** One instance of a listener that runs on each. */
+        /** One instance of a listener that runs on each instance. */
         READER,
-        /** One instance of a listener that runs once. Its position means nothing. */
+        /** One instance of a listener that runs once per application. Its position is not used. */
         WORKER
     }
 
-    /** {@return whether this is the cursor of a listener name} */
+    /** {@return whether this cursor belongs to a listener as a whole} */
     public boolean isListener() {
         return kind == Kind.EACH || kind == Kind.ONCE;
     }
 
-    /** {@return whether this is the cursor of a listener on one instance} */
+    /** {@return whether this cursor belongs to a listener on one instance} */
     public boolean isInstance() {
         return kind == Kind.READER || kind == Kind.WORKER;
     }

@@ -5,20 +5,23 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Records which listeners a topic has, and how far each has come. A cursor is identified by its topic, listener and node, and those of
- * the topic itself by their kind. Its position never falls.
+ * Records the listeners of a topic and the progress of each. A cursor is identified by its topic, listener and node id;
+ * the cursors of the topic itself are identified by their kind. A cursor's position never decreases.
  *
- * <p>Threads: any. Blocking: may. Failure: as in {@link TopicLog}.
+ * <p>Thread-safe. Calls may block. Failures are reported as described in {@link TopicLog}.
  */
 public interface Cursors {
 
-    /** {@return the progress of all topics, read at one moment} Before that it sends the heartbeat of these listeners of a node. */
+    /**
+     * {@return a consistent snapshot of the progress of all topics} First records a heartbeat for the given listeners
+     * of an instance.
+     */
     List<TopicProgress> look(String node, Collection<ListenerName> listeners);
 
     /**
-     * Changes the cursors of a topic, which it creates if necessary. Changes of one topic run one after another.
+     * Changes the cursors of a topic, creating the topic if necessary. Changes to one topic run sequentially.
      *
-     * @param decision may be called several times
+     * @param decision computes the changes; may be called several times
      * @return the changes that were made
      */
     Changes change(String topic, Function<TopicProgress, Changes> decision);
@@ -28,15 +31,21 @@ public interface Cursors {
         static final Changes NONE = new Changes(List.of(), List.of());
     }
 
-    /** Raises the cursor of a listener on a node, and that of the listener name. */
+    /** Advances the cursor of a listener on one instance, and the cursor of the listener as a whole. */
     void advance(ListenerName listener, String node, long position);
 
-    /** {@return how many deliveries a listener has, and when the message at a position was committed} */
+    /** {@return the number of deliveries of a listener, and the commit time of the message at the given position} */
     Waiting deliveries(Cursor listener, long position);
 
-    /** {@return how many messages of a topic have no position, and when the first of them was committed} */
+    /**
+     * {@return the number of a topic's messages that have no position yet, and the commit time of the first of them}
+     */
     Waiting unsequenced(String topic);
 
-    /** @param oldest 0 if there is no such message */
+    /**
+     * The number and age of waiting messages.
+     *
+     * @param oldest the commit time of the oldest message; 0 if there is none
+     */
     record Waiting(long messages, long oldest) {}
 }

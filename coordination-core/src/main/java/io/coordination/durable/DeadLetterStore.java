@@ -6,22 +6,22 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the dead letters of durable topics. A letter is hidden while the log has its redelivery.
+ * Stores the dead letters of durable topics. A letter is hidden while its redelivery is in the log.
  *
- * <p>Threads: any. Blocking: may. Failure: as in {@link TopicLog}.
+ * <p>Thread-safe. Calls may block. Failures are reported as described in {@link TopicLog}.
  */
 public interface DeadLetterStore {
 
-    /** Stores a letter, unless one has its id. */
+    /** Stores a letter, unless a letter with the same id exists. */
     void put(StoredDeadLetter letter);
 
-    /** {@return whether the delivery existed} Only then is it replaced by the letter. */
+    /** {@return whether the delivery existed} Replaces the delivery with the letter only if it did. */
     boolean replaceDelivery(long position, StoredDeadLetter letter);
 
     /** {@return the oldest letters that match} */
     List<StoredDeadLetter> find(Filter filter, int maximum);
 
-    /** A value that is null matches all letters. */
+    /** Criteria for finding letters. A {@code null} component matches all letters. */
     record Filter(
             @Nullable String id,
             @Nullable String listener,
@@ -31,15 +31,19 @@ public interface DeadLetterStore {
     Map<ListenerName, Long> counts();
 
     /**
-     * Adds the redelivery of a letter to the log. The letter stays until it is deleted, so it shows again if no instance takes it.
+     * Adds the redelivery of a letter to the log. The letter remains until it is deleted, so it becomes visible again
+     * if no instance handles the redelivery.
      *
-     * @param node empty for any instance
-     * @return the key of the message in the log; null if it is there already
+     * @param node the node id of the receiver; empty for any instance
+     * @return the key of the message in the log, or {@code null} if it is already there
      */
     @Nullable
     String copyToLog(StoredDeadLetter letter, String node);
 
-    /** {@return the key of the message in the log; null if the letter is gone} Replaces a letter by its redelivery. */
+    /**
+     * {@return the key of the message in the log, or {@code null} if the letter no longer exists} Replaces a letter
+     * with its redelivery.
+     */
     @Nullable
     String moveToLog(StoredDeadLetter letter);
 

@@ -5,28 +5,30 @@ import java.time.Duration;
 import java.util.function.Function;
 
 /**
- * The work of listeners that run once for the application. A delivery says that a message is due, and which key it has. A lease on the
- * key says which instance works on it. Deleting the delivery, in the listener's transaction, decides who has handled it.
+ * The pending work of listeners that run once per application. A delivery records that a message is due, and its key. A
+ * lease on the key identifies the instance that is working on it. The instance that deletes the delivery, in the
+ * listener's transaction, is the one that has handled the message.
  *
- * <p>Threads: any. Blocking: may. Failure: as in {@link TopicLog}.
+ * <p>Thread-safe. Calls may block. Failures are reported as described in {@link TopicLog}.
  */
 public interface Deliveries {
 
-    /** {@return the text under which a key of a listener is stored} Does not block. */
+    /** {@return the string under which a listener's key is stored} Does not block. */
     String keyOf(ListenerName listener, String key);
 
-    /** Runs steps in one transaction, perhaps several times. The transactions of one listener run one after another. */
+    /** Runs steps in one transaction, which may be retried. The transactions of one listener run sequentially. */
     <T> T exclusively(ListenerName listener, Function<KeyTransaction, T> steps);
 
     /**
-     * Handles a message and deletes its delivery, in one transaction.
+     * Handles a message and deletes its delivery in one transaction.
      *
-     * @param timeout of the listener. A connection that is silent for much longer fails, as an interrupt does not end that wait
-     * @return false if the delivery was gone. The transaction is rolled back then
+     * @param timeout the listener's timeout. A connection that does not respond for much longer than this fails,
+     *     because an interrupt cannot end that wait
+     * @return false if the delivery no longer existed, in which case the transaction is rolled back
      * @throws Exception if the transaction was not committed, or may not have been
      */
     boolean handle(ListenerName listener, long position, Duration timeout, Inbox.Handling handling) throws Exception;
 
-    /** Deletes the deliveries up to a position, and the keys that have none left. */
+    /** Deletes the deliveries up to a position, and the keys that have no deliveries left. */
     void clear(ListenerName listener, long upTo);
 }

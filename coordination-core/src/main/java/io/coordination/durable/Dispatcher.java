@@ -19,25 +19,29 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when one instance of a listener that runs once for the application polls for keys, and which message it handles next. A pure
- * state machine.
+ * For one instance of a listener that runs once per application, decides when to poll for keys and which message to
+ * handle next. A pure state machine.
  *
- * <p>The next message of a key begins only after this instance has committed the one before. After any other outcome the key is given
- * back, and its messages are read anew. So the order holds also if two instances work on a key.
+ * <p>The next message of a key starts only after this instance has committed the previous one. After any other outcome,
+ * the key is released and its messages are read again. The order is therefore preserved even if two instances work on
+ * the same key.
  */
 final class Dispatcher {
 
     private static final long LEASE = Poll.LEASE.toNanos();
 
-    /** No message begins in the last part of a lease. */
+    /** No message is started during this final part of a lease. */
     private static final long MARGIN = LEASE / 5;
 
     private static final long RENEW_AFTER = LEASE / 4;
 
-    /** A key is given back after this time, so that slow messages do not keep others from an idle instance. */
+    /**
+     * A key is released after this time, so that slow messages do not hold back others that an idle instance could
+     * handle.
+     */
     private static final long TURN = Duration.ofSeconds(1).toNanos();
 
-    /** The instance claims as many keys in advance as it has finished in this time. */
+    /** The instance prefetches as many keys as it has finished within this time. */
     private static final long WINDOW = Duration.ofMillis(100).toNanos();
 
     private static final long RETRY_AFTER = Duration.ofMillis(250).toNanos();
@@ -51,10 +55,10 @@ final class Dispatcher {
     enum Outcome {
         /** This instance has handled the message, or stored it as a dead letter. */
         DONE,
-        /** Another instance has. */
+        /** Another instance has handled the message. */
         LOST,
         FAILED,
-        /** The database did not answer, which uses up no attempt. */
+        /** The database did not respond. This does not count as an attempt. */
         UNAVAILABLE
     }
 
@@ -81,12 +85,14 @@ final class Dispatcher {
         this.options = options;
     }
 
-    /** The log or the keys may have work. */
+    /** Signals that the log or the keys may have work. */
     void wake(long now) {
         workAt = Math.min(workAt, now);
     }
 
-    /** Returns a call that is to begin, and to be followed by {@link #ended}; null if there is none. */
+    /**
+     * Returns the next call to start, or null if there is none. The caller must report its outcome with {@link #ended}.
+     */
     @Nullable
     Call nextCall(long now) {
         for (Iterator<Held> all = waiting.iterator(); all.hasNext(); ) {
@@ -129,7 +135,10 @@ final class Dispatcher {
         wake(now);
     }
 
-    /** Returns a poll that is to be sent, and to be followed by {@link #polled} or {@link #pollFailed}; null if none is due. */
+    /**
+     * Returns the next poll to send, or null if none is due. The caller must then call {@link #polled} or
+     * {@link #pollFailed}.
+     */
     @Nullable
     Poll nextPoll(long now) {
         advanceWindow(now);
@@ -167,7 +176,7 @@ final class Dispatcher {
             if (claim.messages().isEmpty()) {
                 release(Release.of(claim.key()), now);
             } else {
-                // The lease counts from before its request was sent
+                // Measure the lease from the time before its request was sent
                 waiting.add(new Held(claim, Math.min(now + TURN, polledAt + LEASE - MARGIN), polledAt + RENEW_AFTER));
             }
         }
@@ -177,7 +186,7 @@ final class Dispatcher {
         }
     }
 
-    /** Keys that the poll may have claimed are free again when their leases end. */
+    /** Any keys that the poll has claimed become free again when their leases expire. */
     void pollFailed(long now) {
         Poll poll = Objects.requireNonNull(polling);
         polling = null;
@@ -191,13 +200,13 @@ final class Dispatcher {
         }
     }
 
-    /** Begins no more calls, and gives all keys back. */
+    /** Starts no more calls, and releases all keys. */
     void stop(long now) {
         isStopped = true;
         releaseBy = releases.isEmpty() ? Alarm.NEVER : now;
     }
 
-    /** Undoes {@link #stop}. */
+    /** Resumes after {@link #stop}. */
     void resume() {
         isStopped = false;
     }
@@ -206,7 +215,7 @@ final class Dispatcher {
         return isStopped && running.isEmpty() && waiting.isEmpty() && releases.isEmpty() && polling == null;
     }
 
-    /** When {@link #nextCall} or {@link #nextPoll} has something to do without an event. */
+    /** Returns the time at which {@link #nextCall} or {@link #nextPoll} next has work to do if no event occurs. */
     long due() {
         return Math.min(
                 pollAt(), waiting.stream().mapToLong(held -> held.beginBy).min().orElse(Alarm.NEVER));
@@ -263,7 +272,7 @@ final class Dispatcher {
         final String key;
         final Deque<LogEntry> messages;
 
-        /** No further message begins after this. */
+        /** No further message is started after this time. */
         final long beginBy;
 
         long renewAt;

@@ -13,12 +13,13 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * All that the listeners of durable topics need on one instance.
+ * The dependencies and settings of the durable topic listeners on one instance.
  *
- * @param tableProblem tells why the store cannot be used and what to do, or is empty if it can; throws while that is unknown
+ * @param tableProblem supplies the reason why the store cannot be used, with a remedy, or empty if it is usable; throws
+ *     an exception while that is unknown
  * @param handlers runs the listeners
- * @param patience how long messages are kept for an instance that is silent, although others have handled them
- * @param retention how long messages are kept on a topic without listeners
+ * @param patience how long messages that other instances have handled are retained for an unresponsive instance
+ * @param retention how long messages are retained on a topic without listeners
  */
 public record DurableContext(
         ProcessId self,

@@ -4,30 +4,34 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The registered listeners of durable topics in the whole application, and their dead letters. Every instance gives the same answers,
- * also one without listeners. If the tables are missing, the lists are empty.
+ * The registered listeners of durable topics across the whole application, and their dead letters. Every instance
+ * returns the same results, even an instance without listeners. If the tables are missing, the lists are empty.
  *
- * <p>Threads: any. Blocking: each method asks the database. Failure: exceptions of the database reach the caller.
+ * <p>Thread-safe. Each method blocks while it queries the database. Database exceptions are propagated to the caller.
  */
 public interface DurableListeners {
 
-    /** {@return one entry for each registered listener, and one for each topic that has none} Sorted by topic and listener. */
+    /**
+     * {@return one entry for each registered listener, and one for each topic that has no listener} Sorted by topic and
+     * listener.
+     */
     List<ListenerBacklog> backlogs();
 
     /**
-     * {@return the stored dead letters, the oldest first}
+     * {@return the stored dead letters, oldest first}
      *
-     * @param listener null for those of all listeners
-     * @param maximum from 1 to 1,000
+     * @param listener the listener name, or {@code null} for all listeners
+     * @param maximum the maximum number of letters, between 1 and 1,000
      */
     List<StoredDeadLetter> deadLetters(@Nullable String listener, int maximum);
 
     /**
-     * Queues a dead letter for its listener again, with new attempts. One instance handles it, now or when one with the listener starts.
+     * Queues a dead letter for redelivery to its listener, with its attempts reset. One instance handles it, either now
+     * or when an instance with that listener starts.
      *
-     * @param id as in {@link StoredDeadLetter#id}
+     * @param id the {@link StoredDeadLetter#id} of the letter
      * @return false if there is no such dead letter
-     * @throws IllegalStateException if its listener is retired
+     * @throws IllegalStateException if its listener has been retired
      */
     boolean redeliver(String id);
 
@@ -39,7 +43,7 @@ public interface DurableListeners {
     boolean discard(String id);
 
     /**
-     * Stops keeping messages for a listener, and deletes its backlog. Its dead letters stay.
+     * Stops retaining messages for a listener, and deletes its backlog. Its dead letters remain.
      *
      * @return false if the topic has no such listener
      * @throws IllegalStateException if a running instance has the listener

@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One durable topic on this instance: it gives positions to committed messages, wakes the listeners, and deletes handled messages. */
+/**
+ * One durable topic on this instance. It assigns positions to committed messages, wakes the listeners, and deletes
+ * handled messages.
+ */
 final class DurableTopic {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.durable");
@@ -53,7 +56,7 @@ final class DurableTopic {
                 context.scheduler());
     }
 
-    /** Messages wait for their positions. Does not block. */
+    /** Signals that committed messages are waiting for their positions. Does not block. */
     void committed() {
         if (isRegistered) {
             sequencing.request();
@@ -101,10 +104,10 @@ final class DurableTopic {
     }
 
     /**
-     * Registers the listeners if they are missing, wakes those with work, and deletes handled messages.
+     * Registers the listeners if they are missing, wakes the listeners that have work, and deletes handled messages.
      *
-     * @param progress null if the topic is not in the database
-     * @param patience microseconds after which a silent instance is forgotten
+     * @param progress the topic's progress, or null if the topic is not in the database
+     * @param patience the time in microseconds after which an unresponsive instance is removed
      */
     void check(@Nullable TopicProgress progress, long patience) {
         if (progress == null
@@ -126,10 +129,11 @@ final class DurableTopic {
         }
     }
 
-    /** Returns the new start of the log; 0 if it has not moved. */
+    /** Returns the new start of the log, or 0 if it has not moved. */
     private long tidy(TopicProgress seen, long patience) {
         boolean isUnclaimed = seen.listeners().isEmpty() && seen.head() > seen.start();
-        // An instance of release 0.2 may have listeners, which must not get these messages again after its update
+        // An instance of release 0.2 may have listeners, which must not receive these messages again after it is
+        // updated
         boolean isOnlyBroadcast = isUnclaimed && links.hasInstanceOfEarlierRelease();
         long expired = isOnlyBroadcast ? seen.head() : isUnclaimed ? lastExpired(seen) : 0;
         if (Retention.tidy(seen, patience, expired).equals(Changes.NONE)) {
@@ -142,7 +146,7 @@ final class DurableTopic {
                         .orElse(0);
         if (isUnclaimed && !isOnlyBroadcast && start > 0) {
             log.warn(
-                    "Messages of the durable topic \"{}\" are deleted unhandled, as no listener was registered for it within {}. Start an instance with a listener, or raise coordination.messages.retention.",
+                    "Messages of the durable topic \"{}\" are deleted unhandled, because no listener" + " was registered for it within {}. Start an instance with a listener, or raise" + " coordination.messages.retention.",
                     name,
                     context.retention());
         }
@@ -154,12 +158,12 @@ final class DurableTopic {
         return Math.min(progress.head(), store.log().firstSince(name, since).orElse(Long.MAX_VALUE) - 1);
     }
 
-    /** Ends the work on the topic, but not that of its listeners. */
+    /** Stops the topic's background tasks, but not its listeners. */
     void stop() {
         Object unused = CompletableFuture.allOf(sequencing.stop(), deleting.stop());
     }
 
-    /** Undoes {@link #stop}, and ends the pause of the listeners. They must then be registered again. */
+    /** Resumes after {@link #stop}, and resumes the paused listeners, which must then be registered again. */
     void resume() {
         isRegistered = false;
         sequencing.resume();
@@ -167,7 +171,7 @@ final class DurableTopic {
         listeners.forEach(LogListener::resume);
     }
 
-    /** Tells the others that this instance has left. */
+    /** Notifies the other instances that this instance has left. */
     void leave() {
         if (isRegistered && !listeners.isEmpty()) {
             Set<String> mayReturn = listeners.stream()

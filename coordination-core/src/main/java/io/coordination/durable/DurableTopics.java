@@ -10,10 +10,10 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The durable topics of one instance. Give {@link #outbox} to a {@link SynchronizerBuilder}, and its result to {@link #around}. If the
- * tables are missing, both change nothing.
+ * The durable topics of one instance. Pass {@link #outbox} to a {@link SynchronizerBuilder}, and pass the synchronizer
+ * that it builds to {@link #around}. If the tables are missing, neither has any effect.
  *
- * <p>Threads: any.
+ * <p>Thread-safe.
  */
 public final class DurableTopics {
 
@@ -22,9 +22,9 @@ public final class DurableTopics {
     private final LoggedOutbox outbox;
 
     /**
-     * Asks the database for the tables.
+     * Creates the topics, and checks whether the database has the tables.
      *
-     * @param channel not started yet; null if there are no links
+     * @param channel a channel that has not been started yet, or {@code null} if there are no links
      */
     public DurableTopics(Set<String> names, Outbox outbox, DurableContext context, @Nullable Channel channel) {
         this.topics = new LocalTopics(names, context, channel);
@@ -46,22 +46,31 @@ public final class DurableTopics {
         return new LogSynchronizer(broadcast, topics, outbox, backlogs);
     }
 
-    /** {@return completes when the running messages are handled, and the others know} Stops reading the log, as an instance that ends does. */
+    /**
+     * {@return a future that completes when the running messages have been handled and the other instances have been
+     * notified} Stops reading the log, as at shutdown.
+     */
     public CompletableFuture<@Nullable Void> pause() {
         return topics.lacksTables() ? CompletableFuture.completedFuture(null) : topics.pause();
     }
 
-    /** Ends a pause, if there is one. The listeners go on like those of a new instance. Blocks until they are registered, or the database has failed. */
+    /**
+     * Resumes if paused. The listeners continue like those of a new instance. Blocks until they are registered or the
+     * database has failed.
+     */
     public void resume() {
         topics.resume();
     }
 
-    /** {@return the view of operators} */
+    /** {@return the view for operators} */
     public DurableListeners listeners() {
         return backlogs;
     }
 
-    /** {@return why the tables cannot be used, and what to do; null unless the database has said so} Does not block. */
+    /**
+     * {@return the reason why the tables cannot be used, with a remedy, or {@code null} unless the database has
+     * reported a problem} Does not block.
+     */
     public @Nullable String tableProblem() {
         return topics.tableProblem();
     }

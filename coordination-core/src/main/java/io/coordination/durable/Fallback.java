@@ -14,8 +14,9 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Subscribes a listener to the broadcast as well, because the database did not say at the start whether it has the tables of the log.
- * The first message asks again. If the tables exist, the subscription ends.
+ * Also subscribes a listener to the broadcast, for the case that it could not be determined at startup whether the
+ * database has the log tables. The first message triggers another check. If the tables exist, the subscription is
+ * closed.
  */
 final class Fallback<T> implements MessageHandler<T>, Inbox {
 

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A listener that gets each message on each instance. It reads the log page by page, and handles one message at a time. The order of
- * the log is causal, as a message has its position before any listener gets it.
+ * A listener that receives every message on every instance. It reads the log page by page, and handles one message at a
+ * time. The order of the log is causal, because a message gets its position before any listener receives it.
  */
 final class InstanceListener<T> implements LogListener {
 
@@ -28,7 +28,10 @@ final class InstanceListener<T> implements LogListener {
     private static final int PAGE = 128;
     private static final int SENDERS_IN_CLOCK = 512;
 
-    /** A killed instance repeats the messages of this time, and the one that was running. */
+    /**
+     * After a kill, an instance repeats the messages handled within this interval, and the message that was in
+     * progress.
+     */
     private static final long RECORD_EVERY = Duration.ofMillis(100).toNanos();
 
     private final ListenerCalls<T> calls;
@@ -43,15 +46,18 @@ final class InstanceListener<T> implements LogListener {
     private volatile int failures;
     private volatile boolean isHandling;
 
-    // Only in the task
+    // Accessed only by the task
     private long recorded;
     private long recordedAt;
     private long retryAt = Long.MIN_VALUE;
     private VectorClock clock = VectorClock.empty();
 
     /**
-     * @param sender stands for the log in an inbox
-     * @param deliveriesUpTo messages up to here may have deliveries, from a time when the listener ran once for the application
+     * The point at which this listener starts.
+     *
+     * @param sender represents the log as a sender in an inbox
+     * @param deliveriesUpTo messages up to this position may have deliveries left from a time when the listener ran
+     *     once per application
      */
     private record Start(ProcessId sender, long position, long deliveriesUpTo) {}
 
@@ -75,7 +81,8 @@ final class InstanceListener<T> implements LogListener {
     public void registered(Cursor own, Cursor ofListener, Cursor ofHead) {
         if (start == null) {
             position = own.position();
-            // The time tells this log from those of other applications, and from one in tables that were dropped
+            // The timestamp distinguishes this log from the logs of other applications, and from a log whose tables
+            // were dropped
             ProcessId sender =
                     new ProcessId("topic-" + Integer.toHexString(own.topic().hashCode()), ofHead.seenAt());
             start = new Start(sender, own.position(), ofListener.position());
@@ -144,7 +151,7 @@ final class InstanceListener<T> implements LogListener {
     private void skipTo(long last, Start known) {
         MessagesSkipped skipped = new MessagesSkipped(known.sender(), position + 1, last, true);
         log.warn(
-                "{} is not given {} messages of topic {}. This instance was silent for longer than coordination.messages.patience, and other instances have handled them.",
+                "{} skips {} messages of topic {}. This instance was unresponsive for longer than" + " coordination.messages.patience, and other instances have handled them.",
                 calls.name.name(),
                 last - position,
                 calls.name.topic());
@@ -174,7 +181,7 @@ final class InstanceListener<T> implements LogListener {
         try {
             call(message, entry, known);
         } catch (Throwable failure) {
-            // If the letter cannot be stored, the last attempt is repeated after the pause
+            // If the dead letter cannot be stored, the last attempt is repeated after the backoff
             retryAt = context.time().nanos()
                     + calls.subscriber.options().pauseAfter(attempt).toNanos();
             if (!calls.failed(entry, attempt, begin, failure)) {
@@ -203,7 +210,7 @@ final class InstanceListener<T> implements LogListener {
             calls.call(message);
             return;
         }
-        // This node may have recorded a message of release 0.2 under its own id
+        // This instance may have recorded a message from release 0.2 under the message's own id
         boolean hasOwnId = entry.redelivery() == null && Envelope.isDurable(entry.id());
         MessageId id = hasOwnId ? entry.id() : new MessageId(known.sender(), entry.position());
         if (!inbox.handleOnce(calls.name.name(), id, () -> calls.call(message))) {
@@ -248,7 +255,7 @@ final class InstanceListener<T> implements LogListener {
 
     @Override
     public void resume() {
-        // The next registration says where to go on, as for a new instance
+        // The next registration determines where to continue, as for a new instance
         start = null;
         failures = 0;
         task.resume();

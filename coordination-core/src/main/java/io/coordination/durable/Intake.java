@@ -15,8 +15,9 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Takes the broadcast of a durable topic in place of its listeners, which read the log. Most senders have written their messages there.
- * It copies those of the others: instances of release 0.2, and those without the tables or with another database.
+ * Receives the broadcast of a durable topic instead of its listeners, which read the log. Most senders have already
+ * written their messages to the log. This handler copies the messages of the other senders: instances of release 0.2,
+ * and instances that lack the tables or use another database.
  */
 final class Intake implements MessageHandler<Envelope> {
 
@@ -29,7 +30,7 @@ final class Intake implements MessageHandler<Envelope> {
 
     private final LocalTopics topics;
 
-    /** Only for the subscriber's thread. */
+    /** Accessed only by the subscriber's thread. */
     private final Set<ProcessId> writers = new HashSet<>();
 
     private Intake(LocalTopics topics) {
