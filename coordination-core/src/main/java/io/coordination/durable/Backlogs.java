@@ -218,7 +218,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
                 letter.id(),
                 letter.payload(),
                 letter.attempts(),
-                "Given again by the application",
+                "Redelivered by the application",
                 Instant.EPOCH.plus(topics.context.time().micros(), ChronoUnit.MICROS));
         store.deadLetters().put(stored);
         return stored;
