@@ -20,14 +20,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers one {@link Poll}: takes keys back, sorts new messages into keys, and leases the keys that are due. It depends only on the
- * answers of its transaction.
+ * Executes one {@link Poll}: releases keys, groups new messages by key, and leases the keys that are due. The outcome
+ * depends only on the results of its transaction.
  */
 final class KeyAssignment {
 
     private static final long LEASE = micros(Poll.LEASE);
 
-    /** A poll returns about this many stored messages, but at least one of each key. */
+    /** A poll returns about this many stored messages, but at least one per key. */
     private static final int MESSAGES = 256;
 
     private static final int MESSAGES_OF_ONE_KEY = 32;
@@ -36,7 +36,7 @@ final class KeyAssignment {
     private final Found found;
     private final long now;
 
-    /** All rows that are known, with the changes. */
+    /** All known rows, with the changes applied. */
     private final Map<String, KeyRow> rows = new LinkedHashMap<>();
 
     private final Map<String, KeyRow> changed = new LinkedHashMap<>();
@@ -50,7 +50,7 @@ final class KeyAssignment {
         found.named().forEach(row -> rows.put(row.key(), row));
     }
 
-    /** @param keyOf returns the stored key of a message; null if it is not for this listener */
+    /** @param keyOf returns the stored key of a message, or null if the message is not for this listener */
     static Poll.Result answer(Poll poll, KeyTransaction transaction, Function<LogEntry, @Nullable String> keyOf) {
         List<String> named = Stream.concat(poll.releases().stream().map(Release::key), poll.renew().stream())
                 .toList();
@@ -79,7 +79,7 @@ final class KeyAssignment {
                 Math.max(1, Math.min(MESSAGES_OF_ONE_KEY, MESSAGES / Math.max(1, due.size()))));
         List<Claim> claims = new ArrayList<>();
         due.forEach(row -> claim(row, stored.deliveries().getOrDefault(row.key(), List.of()), claims));
-        // The messages of a key that has a row wait behind its earlier ones
+        // If a key already has a row, its new messages queue behind the earlier ones
         byKey.keySet()
                 .removeIf(key -> rows.containsKey(key) || (stored.existing().contains(key) && !deleted.contains(key)));
         addKeys(byKey, claims);
@@ -111,13 +111,13 @@ final class KeyAssignment {
         }
     }
 
-    /** Null if another instance has taken the key over. */
+    /** Returns the row if this instance owns the key, or null if another instance has taken it over. */
     private @Nullable KeyRow own(String key) {
         KeyRow row = rows.get(key);
         return row != null && row.owner().equals(poll.owner()) ? row : null;
     }
 
-    /** Returns the keys to be claimed. Deletes those that have no deliveries and no lease. */
+    /** Returns the keys to claim. Deletes the keys that have no deliveries and no lease. */
     private List<KeyRow> due() {
         List<KeyRow> due = rows.values().stream()
                 .filter(row -> row.dueAt() <= now && !poll.held().contains(row.key()))
@@ -159,7 +159,7 @@ final class KeyAssignment {
     }
 
     private @Nullable Duration untilNext() {
-        // Rows that were not read are due after the last one that was
+        // Unread rows are due no earlier than the last row that was read
         List<KeyRow> earliest = found.earliest();
         Stream<KeyRow> unread = earliest.size() > poll.wanted() && !deleted.isEmpty()
                 ? Stream.of(earliest.get(earliest.size() - 1))

@@ -4,15 +4,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The steps of a transaction on the keys of one listener, in their order. Each is one round trip where the database allows that. */
+/**
+ * The steps of a transaction on the keys of one listener, in call order. Each step is a single round trip if the
+ * database allows it.
+ */
 public interface KeyTransaction {
 
     /**
-     * Waits for the other transactions of the listener, and reads.
+     * Waits for the listener's other transactions, then reads the current state.
      *
-     * @param keys whose rows are read if they exist
-     * @param earliest how many further rows are read, by their time
-     * @param messages how many messages after the listener's cursor are read
+     * @param keys the keys whose rows are read if they exist
+     * @param earliest the number of additional rows to read, ordered by due time
+     * @param messages the number of messages to read after the listener's cursor
      * @throws IllegalStateException if the listener is not registered
      */
     Found begin(List<String> keys, int earliest, int messages);
@@ -20,31 +23,31 @@ public interface KeyTransaction {
     record Found(long now, List<KeyRow> named, List<KeyRow> earliest, List<LogEntry> messages) {}
 
     /**
-     * Reads more.
+     * Reads which keys exist, and the deliveries of the claimed keys.
      *
-     * @param asked keys that may have rows
-     * @param claimed keys whose first deliveries are read
+     * @param asked the keys to check for rows
+     * @param claimed the keys whose first deliveries are read
      */
     Stored read(List<String> asked, List<String> claimed, int deliveriesOfEach);
 
-    /** @param deliveries by key, each list by position */
+    /** @param deliveries the deliveries by key, each list ordered by position */
     record Stored(Set<String> existing, Map<String, List<LogEntry>> deliveries) {}
 
     /**
-     * Writes with the commit.
+     * Writes the changes together with the commit.
      *
-     * @param cursor the new position of the listener; 0 to leave it
-     * @param deliveries the keys of new ones, by position
+     * @param cursor the listener's new position, or 0 to leave it unchanged
+     * @param deliveries the keys of the new deliveries, by position
      */
     void write(long cursor, Map<Long, String> deliveries, List<KeyRow> put, List<String> delete);
 
     /**
      * A key that has deliveries, or had some when it was claimed.
      *
-     * @param owner the process with the lease; empty if there is none
-     * @param dueAt when the lease or the pause after a failure ends
-     * @param attempts how often the message at {@code failedPosition} has failed
-     * @param first the lowest position with a delivery, 0 if there is none; it is read and not written
+     * @param owner the process that holds the lease, or empty if there is none
+     * @param dueAt when the lease or the backoff after a failure ends
+     * @param attempts how many times the message at {@code failedPosition} has failed
+     * @param first the lowest position with a delivery, or 0 if there is none; read-only
      */
     record KeyRow(String key, String owner, long dueAt, long failedPosition, int attempts, long first) {
 

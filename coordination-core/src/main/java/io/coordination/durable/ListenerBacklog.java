@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The messages of a durable topic that wait for one listener.
+ * The messages of a durable topic that are waiting for one listener.
  *
- * @param listener empty for the messages of a topic for which no listener is registered
- * @param messages how many no instance has handled yet
- * @param oldest the age of the oldest of those; zero if there is none
- * @param deadLetters how many dead letters of the listener are stored
+ * @param listener the listener name, or empty if no listener is registered for the topic
+ * @param messages the number of messages that no instance has handled yet
+ * @param oldest the age of the oldest such message, or zero if there is none
+ * @param deadLetters the number of stored dead letters of the listener
  * @param instances the node ids of the running instances that have the listener
  */
 public record ListenerBacklog(

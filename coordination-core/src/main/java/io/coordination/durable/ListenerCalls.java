@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Passes messages of the log to one subscriber, and reports the outcomes. Safe for any thread. */
+/** Delivers messages from the log to one subscriber, and reports the outcomes. Thread-safe. */
 final class ListenerCalls<T> {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.causal");
@@ -39,8 +39,8 @@ final class ListenerCalls<T> {
     private final Set<RunningBody> running = ConcurrentHashMap.newKeySet();
 
     /**
-     * @param ofTopic the types of all subscribers of the topic
-     * @param causes takes the id of each new dead letter with its exception
+     * @param ofTopic the payload types of all subscribers of the topic
+     * @param causes receives the id and the exception of each new dead letter
      */
     ListenerCalls(
             Subscriber<T> subscriber,
@@ -54,7 +54,9 @@ final class ListenerCalls<T> {
         this.otherKinds = context.codec().otherKinds(subscriber.type(), ofTopic);
     }
 
-    /** False for the dead letter of another listener, and for a payload of the kind that another one has declared. */
+    /**
+     * Returns false for another listener's dead letter, and for a payload of a kind that another listener has declared.
+     */
     boolean isFor(LogEntry entry) {
         if (entry.redelivery() != null) {
             return entry.redelivery().listener().equals(name.name());
@@ -62,12 +64,12 @@ final class ListenerCalls<T> {
         try {
             return !otherKinds.test(entry.payload());
         } catch (RuntimeException unreadable) {
-            // Reading fails too, and makes it a dead letter
+            // Deserialization will fail too, and turn the message into a dead letter
             return true;
         }
     }
 
-    @SuppressWarnings("unchecked") // The codec returns the type that the subscriber has declared
+    @SuppressWarnings("unchecked") // The codec returns the type that the subscriber declared
     ReceivedMessage<T> read(LogEntry entry, VectorClock clock, int attempt, @Nullable ClockOrder toPrevious)
             throws Exception {
         Body body = entry.payload();
@@ -77,7 +79,7 @@ final class ListenerCalls<T> {
         return new ReceivedMessage<>(name.topic(), (T) payload, entry.id(), clock, attempt, toPrevious);
     }
 
-    /** Calls the handler, and interrupts it after its timeout. */
+    /** Calls the handler, and interrupts it if it times out. */
     void call(ReceivedMessage<T> message) throws Exception {
         RunningBody body = new RunningBody();
         running.add(body);
@@ -111,14 +113,14 @@ final class ListenerCalls<T> {
 
     void handled(LogEntry entry, long begin) {
         Duration took = since(begin);
-        log.debug("{} has handled {} in {}", name.name(), entry.id(), took);
+        log.debug("{} handled {} in {}", name.name(), entry.id(), took);
         context.observers().tell(observer -> observer.handled(name.name(), entry.id(), took));
     }
 
-    /** Returns whether attempts are left. */
+    /** Reports a failed attempt, and returns whether any attempts remain. */
     boolean failed(LogEntry entry, int attempt, long begin, Throwable cause) {
         Duration took = since(begin);
-        log.warn("{} has failed to handle {} (attempt {}, after {})", name.name(), entry.id(), attempt, took, cause);
+        log.warn("{} failed to handle {} (attempt {}, after {})", name.name(), entry.id(), attempt, took, cause);
         context.observers().tell(observer -> observer.failed(name.name(), entry.id(), attempt, took, cause));
         return attempt < subscriber.options().attempts();
     }
@@ -128,14 +130,14 @@ final class ListenerCalls<T> {
     }
 
     /**
-     * Makes a message a dead letter.
+     * Turns a message into a dead letter.
      *
-     * @param store returns whether it has stored the letter
+     * @param store stores the dead letter and returns whether it did so
      * @return the result of {@code store}
      */
     boolean giveUp(LogEntry entry, int attempts, Throwable cause, Predicate<StoredDeadLetter> store) {
         String node = context.self().nodeId();
-        // The same for each try of this node, so that a repeated write stores one letter
+        // The id is the same for every attempt by this instance, so that a repeated write stores only one dead letter
         String identity = String.join(
                 "\n", name.topic(), name.name(), node, entry.id().toString(), String.valueOf(entry.position()));
         String id = UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8))
@@ -156,13 +158,13 @@ final class ListenerCalls<T> {
             return false;
         }
         log.error(
-                "{} has given up {} of topic {}: {}. It is stored as a dead letter, and later messages are handled. Correct the cause, then redeliver or discard it.",
+                "{} has given up on {} of topic {}: {}. It is stored as a dead letter, and later" + " messages are still handled. Fix the cause, then redeliver or discard it.",
                 name.name(),
                 entry.id(),
                 name.topic(),
                 attempts == 0
                         ? "its payload or its key cannot be read"
-                        : "its handler has failed " + attempts + " times",
+                        : "its handler failed " + attempts + " times",
                 cause);
         DeadLetter letter = new DeadLetter(name.name(), name.topic(), entry.id(), entry.payload(), attempts, cause);
         context.observers().tell(observer -> observer.deadLetter(letter));
@@ -170,7 +172,7 @@ final class ListenerCalls<T> {
             context.deadLetters().take(letter);
         } catch (Throwable failure) {
             log.error(
-                    "The DeadLetters of the application have failed with {}. It stays in the database.",
+                    "The application's DeadLetters failed to accept {}. It stays in the database.",
                     entry.id(),
                     failure);
             context.observers().tell(observer -> observer.deadLetterNotTaken(letter, failure));
@@ -178,7 +180,7 @@ final class ListenerCalls<T> {
         return true;
     }
 
-    /** Deletes the dead letter that a finished message has redelivered. */
+    /** If the finished message was a redelivery, deletes its dead letter. */
     void forgetDeadLetterOf(LogEntry entry) {
         if (entry.redelivery() != null) {
             boolean unused =

@@ -1,4 +1,4 @@
 package io.coordination.durable;
 
-/** Identifies a listener in the whole application. */
+/** Identifies a listener across all instances of the application. */
 public record ListenerName(String topic, String name) {}

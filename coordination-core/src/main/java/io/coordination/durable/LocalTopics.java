@@ -18,12 +18,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** The durable topics on this instance: whether their tables exist, their registration, and the heartbeat. Safe for any thread. */
+/**
+ * Manages the durable topics on this instance: the check for their tables, their registration, and the heartbeat.
+ * Thread-safe.
+ */
 final class LocalTopics {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.durable");
 
-    /** The interval of heartbeats. Each one also finds work whose wake-up was lost. */
+    /** The heartbeat interval. Each heartbeat also finds work whose wake-up was lost. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private static final long ANNOUNCE_EVERY = Duration.ofHours(1).toNanos();
@@ -36,7 +39,7 @@ final class LocalTopics {
 
     private final SerialTask looking;
 
-    /** Null until the database has answered. */
+    /** Null until the database has responded. */
     private volatile @Nullable Boolean hasTables;
 
     private volatile @Nullable String tableProblem;
@@ -45,7 +48,7 @@ final class LocalTopics {
 
     private volatile long announceAt = Long.MIN_VALUE;
 
-    /** When the looks of this instance began to succeed. Only in {@link #look}. */
+    /** The time since which this instance's heartbeats have been succeeding. Accessed only by {@link #look}. */
     private long steadySince;
 
     private long lookedAt;
@@ -81,12 +84,12 @@ final class LocalTopics {
         try {
             return hasTables();
         } catch (RuntimeException silent) {
-            log.debug("The database does not say yet whether it has the tables of durable topics", silent);
+            log.debug("Cannot determine yet whether the database has the tables of durable topics", silent);
             return true;
         }
     }
 
-    /** Throws while the database does not answer. */
+    /** Throws while the database is unavailable. */
     boolean hasTables() {
         Boolean known = hasTables;
         if (known == null) {
@@ -119,14 +122,14 @@ final class LocalTopics {
         }
     }
 
-    /** Registers the listeners before it returns, unless the database does not answer. */
+    /** Registers the listeners before returning, unless the database is unavailable. */
     void start() {
         try {
             if (isKnownToHaveTables()) {
                 byName.values().forEach(DurableTopic::register);
             }
         } catch (RuntimeException silent) {
-            log.warn("The listeners of durable topics begin as soon as the database answers: {}", silent.toString());
+            log.warn("The listeners of durable topics will start as soon as the database is available: {}", silent.toString());
         }
         looking.request();
     }
@@ -135,7 +138,7 @@ final class LocalTopics {
         if (!hasTables()) {
             all().filter(SharedListener.class::isInstance)
                     .forEach(listener -> log.error(
-                            "The listener \"{}\" gets no messages without the tables of durable topics. {} Then restart this instance.",
+                            "The listener \"{}\" receives no messages without the tables of durable" + " topics. {} Then restart this instance.",
                             listener.calls().name.name(),
                             tableProblem));
             return;
@@ -153,7 +156,10 @@ final class LocalTopics {
         announce();
     }
 
-    /** After an outage of the database all instances seem silent. So none is forgotten until it has had time to return. */
+    /**
+     * After a database outage, all instances appear to have missed their heartbeats, so none is evicted until it has
+     * had time to reconnect.
+     */
     private long patience() {
         long now = context.time().nanos();
         steadySince = TimeUnit.NANOSECONDS.toMicros(now - lookedAt) > TopicProgress.SILENCE ? now : steadySince;
@@ -163,13 +169,16 @@ final class LocalTopics {
                 : TimeUnit.MICROSECONDS.convert(context.patience());
     }
 
-    /** Completes when the others know that this instance has left, or the database has refused that. */
+    /**
+     * Completes when this instance's departure has been recorded for the other instances, or the database write has
+     * failed.
+     */
     CompletableFuture<@Nullable Void> leave() {
         confirmations.close();
         return leaveAfter(CompletableFuture.completedFuture(null));
     }
 
-    /** Stops the listeners, and then leaves as an instance that stops does. */
+    /** Stops the listeners, and then leaves in the same way as on shutdown. */
     CompletableFuture<@Nullable Void> pause() {
         isPaused.set(true);
         return leaveAfter(CompletableFuture.allOf(all().map(LogListener::pause).toArray(CompletableFuture[]::new)));
@@ -194,7 +203,7 @@ final class LocalTopics {
         try {
             topic.leave();
         } catch (RuntimeException silent) {
-            log.debug("The other instances forget this one when it has been silent for long enough", silent);
+            log.debug("Failed to record the departure of this instance; other instances will evict it after a" + " timeout", silent);
         }
     }
 }

@@ -7,16 +7,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * A committed message in the log of its topic.
  *
- * @param position 1 for the first message of the topic, without gaps
+ * @param position the gapless position in the topic, starting at 1
  * @param redelivery null if the message is for all listeners
  */
 public record LogEntry(
         long position, MessageId id, Body payload, @Nullable Redelivery redelivery) {
 
     /**
-     * Addresses a dead letter to the listener that has failed.
+     * Addresses a dead letter to the listener that failed to handle it.
      *
-     * @param node empty for any instance
+     * @param node the node id, or empty for any instance
      */
     public record Redelivery(String deadLetter, String listener, String node) {}
 }

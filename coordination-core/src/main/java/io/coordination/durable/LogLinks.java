@@ -9,12 +9,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Tells other instances of new messages in the log. A lost wake-up only delays them until their next look. */
+/** Notifies other instances of new messages in the log. A lost wake-up only delays them until their next poll. */
 final class LogLinks {
 
     private static final Destination WAKE_UPS = new Destination("durable-topics");
 
-    /** Every release has this receiver, but 0.1 and 0.2 do not name it. */
+    /** Every release has this receiver, but 0.1 and 0.2 do not advertise it. */
     private static final Destination MESSAGES = new Destination("messages");
 
     private final @Nullable Channel channel;
@@ -23,7 +23,9 @@ final class LogLinks {
         this.channel = channel;
     }
 
-    /** To be called before the links open. Others see from it that this instance reads the log. */
+    /**
+     * Must be called before the links open. The receiver signals to other instances that this instance reads the log.
+     */
     void receive(Consumer<String> topics) {
         if (channel != null) {
             channel.receive(WAKE_UPS, (from, body) -> topics.accept(new String(body.bytes(), StandardCharsets.UTF_8)));
@@ -41,7 +43,7 @@ final class LogLinks {
         }
     }
 
-    /** Whether a linked instance gets durable messages only through the broadcast. */
+    /** Whether any linked instance receives durable messages only through the broadcast. */
     boolean hasInstanceWithoutLog() {
         return hasInstanceWithout(WAKE_UPS);
     }

@@ -4,15 +4,15 @@ import io.coordination.causal.MessagesStatus.SubscriberProgress;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A listener of a durable topic on this instance. Threads: any. No method blocks. */
+/** A listener of a durable topic on this instance. Thread-safe and non-blocking. */
 sealed interface LogListener permits InstanceListener, SharedListener {
 
     ListenerCalls<?> calls();
 
-    /** The listener is registered. Also called if the others had forgotten this instance. */
+    /** Called when the listener has been registered, and again if other instances had evicted this instance. */
     void registered(Cursor own, Cursor ofListener, Cursor head);
 
-    /** The log has new messages. */
+    /** Called when the log has new messages. */
     void wake();
 
     /** Finds work whose wake-up was lost. */
@@ -20,13 +20,15 @@ sealed interface LogListener permits InstanceListener, SharedListener {
 
     SubscriberProgress progress();
 
-    /** Begins no more messages. Completes when the running ones have ended, and that is recorded. */
+    /**
+     * Stops starting new messages. Completes when the running messages have finished and their outcomes are recorded.
+     */
     CompletableFuture<@Nullable Void> pause();
 
     /** Ends a pause. The listener must then be registered again. */
     void resume();
 
-    /** As {@link #pause}, for good. */
+    /** Like {@link #pause}, but permanent. */
     default CompletableFuture<@Nullable Void> stop() {
         return pause();
     }

@@ -27,8 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets the subscribers of durable topics read the log, and leaves all else to the broadcast. That includes subscribers that come after
- * the start, whose names may never return, and those with a {@link StateTransfer}, whose snapshots follow the broadcast.
+ * Serves the subscribers of durable topics from the log, and delegates everything else to the broadcast. The broadcast
+ * also serves subscribers added after startup, whose names may never be used again, and subscribers with a
+ * {@link StateTransfer}, whose snapshots are tied to the broadcast.
  */
 final class LogSynchronizer implements CrossInstanceSynchronizer {
 
@@ -80,15 +81,14 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
                 !isStarted.get() && topics.byName.containsKey(subscriber.topic()) && subscriber.transfer() == null;
         if (!readsLog && subscriber.handler() instanceof OncePerApplication) {
             throw new IllegalArgumentException(
-                    "The subscriber \"" + name
-                            + "\" runs once for the application. It must subscribe to a durable topic, before the start, and without a state transfer.");
+                    "The subscriber \"" + name + "\" runs once for the application. It must subscribe to a durable topic, before" + " startup, and without a state transfer.");
         }
         if (subscribers.containsKey(name)
                 || (readsLog
                         && broadcast.status().subscribers().stream()
                                 .anyMatch(other -> other.name().equals(name)))) {
             throw new IllegalArgumentException(
-                    "There is a subscriber \"" + name + "\" already. Give this one another name.");
+                    "There is already a subscriber named \"" + name + "\". Choose a different name.");
         }
         if (!readsLog) {
             return broadcast.subscribe(subscriber);
@@ -116,25 +116,25 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
             return;
         }
         for (DurableTopic topic : topics.byName.values()) {
-            List<Subscriber<?>> ofTopic = subscribers.values().stream()
+            List<Subscriber<?>> topicSubscribers = subscribers.values().stream()
                     .filter(each -> each.topic().equals(topic.name))
                     .toList();
-            List<Type> types = ofTopic.stream().map(Subscriber::type).distinct().toList();
-            ofTopic.forEach(subscriber -> topic.listeners.add(listener(subscriber, types)));
+            List<Type> types = topicSubscribers.stream().map(Subscriber::type).distinct().toList();
+            topicSubscribers.forEach(subscriber -> topic.listeners.add(listener(subscriber, types)));
             Subscription unused = broadcast.subscribe(Intake.of(topic.name, topics));
         }
         topics.start();
         broadcast.start();
     }
 
-    private <T> LogListener listener(Subscriber<T> subscriber, List<Type> ofTopic) {
-        ListenerCalls<T> calls = new ListenerCalls<>(subscriber, ofTopic, topics.context, backlogs::remember);
+    private <T> LogListener listener(Subscriber<T> subscriber, List<Type> topicTypes) {
+        ListenerCalls<T> calls = new ListenerCalls<>(subscriber, topicTypes, topics.context, backlogs::remember);
         if (subscriber.handler() instanceof OncePerApplication<T> handler) {
             return new SharedListener<>(calls, handler, topics.executor);
         }
         if (subscriber.options().concurrency() > 1) {
             log.info(
-                    "The listener \"{}\" handles one message at a time, as its topic is durable. With oncePerApplication and a key it handles several.",
+                    "The listener \"{}\" handles one message at a time because its topic is durable." + " Use oncePerApplication and a key to handle messages concurrently.",
                     subscriber.name());
         }
         if (!topics.isKnownToHaveTables()) {
@@ -164,7 +164,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
                 status.keptBytes());
     }
 
-    /** The listeners end first, as they may publish. */
+    /** Stops the listeners first, because they may publish. */
     @Override
     public CompletionStage<@Nullable Void> finish() {
         return stopListeners().thenComposeAsync(stopped -> broadcast.finish(), topics.executor);
@@ -174,7 +174,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
         return CompletableFuture.allOf(topics.all().map(this::stop).toArray(CompletableFuture[]::new));
     }
 
-    /** Waits for running handlers, but only briefly for a database that may be silent. */
+    /** Waits for running handlers, but only briefly for the database, which may be unresponsive. */
     private CompletableFuture<@Nullable Void> stop(LogListener listener) {
         CompletableFuture<@Nullable Void> stopped = listener.stop().copy();
         if (listener.calls().isExiting()) {
@@ -210,7 +210,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
         try {
             Object unused = end.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException late) {
-            log.debug("The shutdown goes on. Other instances handle the messages that are left.", late);
+            log.debug("Continuing the shutdown. Other instances will handle the remaining messages.", late);
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
         }

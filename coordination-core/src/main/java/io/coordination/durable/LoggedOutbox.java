@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** An outbox whose messages are also written into the log, if its tables exist. */
+/** An outbox that also writes its messages to the log, if the log tables exist. */
 final class LoggedOutbox implements Outbox {
 
     private final Outbox outbox;
@@ -37,7 +37,10 @@ final class LoggedOutbox implements Outbox {
         return message.row();
     }
 
-    /** Returns the message of the calling thread's last {@link #add}, once; null if it is not in the log. */
+    /**
+     * Returns and clears the message from the calling thread's last {@link #add}. Returns null if it was not written to
+     * the log.
+     */
     @Nullable
     Added takeAdded() {
         Added message = added.get();
@@ -45,14 +48,16 @@ final class LoggedOutbox implements Outbox {
         return message;
     }
 
-    /** Receivers would copy the messages of an unknown process into the log again. */
+    /**
+     * Announces this process first, because receivers would copy the messages of an unknown process into the log again.
+     */
     @Override
     public Set<String> claim(List<Row> messages, ProcessId owner, List<MessageId> ids) {
         topics.announce();
         return outbox.claim(messages, owner, ids);
     }
 
-    /** Only asked for an owner that has ended. */
+    /** Called only for an owner that has terminated. */
     @Override
     public List<Row> first(ProcessId owner, int most) {
         if (topics.hasTables()) {

@@ -7,20 +7,23 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The handler of a subscriber that runs once for the whole application, in one transaction with the record of handling. Its topic must
- * be durable, and it must subscribe before the start.
+ * The handler of a subscriber that runs once for the whole application, in the same transaction that records the
+ * message as handled. Its topic must be durable, and it must subscribe before startup.
  */
 public interface OncePerApplication<T> extends MessageHandler<T> {
 
-    /** Four messages at once on each instance. The attempts take about 15 minutes, which outlasts the restart of a server. */
+    /**
+     * The default options: four concurrent messages per instance, and attempts that span about 15 minutes, which is
+     * longer than a server restart.
+     */
     SubscriberOptions DEFAULTS = SubscriberOptions.defaults()
             .withConcurrency(4)
             .withAttempts(35)
             .withBackoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
     /**
-     * {@return the key of a message; null if it has none} Messages with one key are handled one at a time, in commit order. The key must
-     * depend only on the message. If this throws, the message becomes a dead letter.
+     * {@return the key of a message, or null if it has none} Messages with the same key are handled one at a time, in
+     * commit order. The key must depend only on the message. If this method throws, the message becomes a dead letter.
      */
     @Nullable
     String key(ReceivedMessage<T> message);

@@ -6,23 +6,23 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One exchange of an instance with the keys of a listener.
+ * One request by an instance to release, renew and claim the keys of a listener.
  *
- * @param held the keys on which the instance works, and which it must not be given again
- * @param renew those of them whose leases are extended
- * @param wanted how many keys it can take
- * @param page how many new messages it sorts into keys, if too few keys are due
+ * @param held the keys that the instance is working on, which must not be assigned to it again
+ * @param renew the held keys whose leases are extended
+ * @param wanted the maximum number of keys to claim
+ * @param page the number of new messages to group by key if too few keys are due
  */
 record Poll(String owner, List<Release> releases, Set<String> held, List<String> renew, int wanted, int page) {
 
-    /** Other instances may claim a key this long after its claim or renewal. */
+    /** Other instances may claim a key this long after it was claimed or renewed. */
     static final Duration LEASE = Duration.ofSeconds(10);
 
     /**
-     * Gives a key back.
+     * Releases a key.
      *
-     * @param position of the message that is to wait; 0 if none has failed
-     * @param attempts how often that message has failed
+     * @param position the position of the failed message that must wait, or 0 if none has failed
+     * @param attempts how many times that message has failed
      */
     record Release(String key, long position, int attempts, Duration pause) {
 
@@ -31,12 +31,12 @@ record Poll(String owner, List<Release> releases, Set<String> held, List<String>
         }
     }
 
-    /** The first messages of a claimed key, and how often the first of them has failed. */
+    /** The first messages of a claimed key, and how many times the first one has failed. */
     record Claim(String key, List<LogEntry> messages, int attempts) {}
 
     /**
-     * @param next how soon another poll may find work; null if only a new message brings some
-     * @param wasPageTooShort whether the log may have the keys that are missing
+     * @param next the time until another poll may find work, or null if there is no work until a new message arrives
+     * @param wasPageTooShort whether the log may have more keys beyond the page that was read
      */
     record Result(List<Claim> claims, @Nullable Duration next, boolean wasPageTooShort) {}
 }

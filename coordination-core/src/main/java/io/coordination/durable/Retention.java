@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Decides where listeners begin in the log of a topic, and which messages may be deleted. Pure. */
+/**
+ * Decides where listeners start in the log of a topic, and which messages may be deleted. All methods are pure
+ * functions.
+ */
 final class Retention {
 
     private Retention() {}
@@ -18,10 +21,11 @@ final class Retention {
     record Registration(String listener, boolean isOnce) {}
 
     /**
-     * Registers the listeners of a node. The first listeners of a topic get the messages that were kept, and later ones only new
-     * messages. A new instance begins with the first message that no instance has handled.
+     * Registers the listeners of an instance. The first listeners of a topic receive the retained messages, and later
+     * listeners only new messages. A new instance starts with the first message that no instance has handled.
      *
-     * @return two cursors for each listener, in their order: that of its name, then that of the node
+     * @return two cursors per listener, in listener order: the cursor of the listener name, then the cursor of the
+     *     instance
      */
     static Changes register(TopicProgress progress, String node, List<Registration> listeners) {
         long ofNewListener = progress.listeners().isEmpty() ? progress.start() : progress.head();
@@ -48,9 +52,9 @@ final class Retention {
     }
 
     /**
-     * Removes the cursors of a node that stops.
+     * Removes the cursors of an instance that is stopping.
      *
-     * @param mayReturn the listeners whose cursors stay as those of a killed instance do
+     * @param mayReturn the listeners whose cursors are kept, as if the instance had been killed
      */
     static Changes leave(TopicProgress progress, String node, Set<String> mayReturn) {
         Map<Boolean, List<Cursor>> own = progress.cursors().stream()
@@ -67,10 +71,10 @@ final class Retention {
     }
 
     /**
-     * Moves the start past the messages that all listeners and instances have handled.
+     * Advances the start past the messages that all listeners and instances have handled.
      *
-     * @param patience microseconds after which a silent instance is forgotten
-     * @param expired the position up to which messages may go although the topic has no listener
+     * @param patience the microseconds after which an instance without a heartbeat is evicted
+     * @param expired the position up to which messages may be deleted even though the topic has no listener
      */
     static Changes tidy(TopicProgress progress, long patience, long expired) {
         List<Cursor> silent = new ArrayList<>();
@@ -88,7 +92,7 @@ final class Retention {
                 handled > progress.start() ? List.of(progress.cursor(Kind.START).at(handled)) : List.of(), silent);
     }
 
-    /** Removes a listener. If it was the last one, its backlog is not kept for the next. */
+    /** Removes a listener. If it was the last one, its backlog is not kept for a future listener. */
     static Changes retire(TopicProgress progress, String listener) {
         requireStopped(progress, listener);
         List<Cursor> delete = progress.cursors().stream()
@@ -103,9 +107,7 @@ final class Retention {
         List<String> nodes =
                 progress.running(listener).stream().map(Cursor::node).sorted().toList();
         if (!nodes.isEmpty()) {
-            throw new IllegalStateException("The listener \"" + listener + "\" of the topic \"" + progress.topic()
-                    + "\" cannot be retired, as it runs on " + LogText.of(nodes.toString())
-                    + ". Remove it from the application first.");
+            throw new IllegalStateException("The listener \"" + listener + "\" of the topic \"" + progress.topic() + "\" cannot be retired, because it is running on " + LogText.of(nodes.toString()) + ". Remove it from the application first.");
         }
     }
 }

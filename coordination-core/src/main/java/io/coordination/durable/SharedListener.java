@@ -15,7 +15,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** A listener that runs once for the application. It takes the steps of a {@link Dispatcher}, and carries out its polls and calls. */
+/**
+ * A listener that runs once for the application. It drives the steps of a {@link Dispatcher}, and executes its polls
+ * and calls.
+ */
 final class SharedListener<T> implements LogListener {
 
     private final ListenerCalls<T> calls;
@@ -27,10 +30,10 @@ final class SharedListener<T> implements LogListener {
     private final Outage callOutage;
     private final Stepper stepper;
 
-    /** Only in steps. */
+    /** Accessed only within steps. */
     private final Dispatcher dispatcher;
 
-    /** Only in steps. */
+    /** Accessed only within steps. */
     private CompletableFuture<@Nullable Void> finished = new CompletableFuture<>();
 
     private volatile boolean isRegistered;
@@ -76,7 +79,7 @@ final class SharedListener<T> implements LogListener {
         }
     }
 
-    /** Ends each step. Returns when the next one is due. */
+    /** Runs at the end of each step. Returns the time at which the next step is due. */
     private long settle(long now) {
         for (Call call = dispatcher.nextCall(now); call != null; call = dispatcher.nextCall(now)) {
             Call next = call;
@@ -118,7 +121,7 @@ final class SharedListener<T> implements LogListener {
         stepper.act(now -> dispatcher.polled(result, now));
     }
 
-    /** A message without a key gets one of its own. */
+    /** A message without a key is assigned a unique key. */
     private @Nullable String keyOf(LogEntry entry) {
         if (!calls.isFor(entry)) {
             return null;
@@ -127,7 +130,7 @@ final class SharedListener<T> implements LogListener {
         try {
             key = handler.key(read(entry, 1));
         } catch (Throwable unreadable) {
-            // Its call fails in the same way, and makes it a dead letter
+            // Handling will fail in the same way, and turn the message into a dead letter
             key = null;
         }
         return deliveries.keyOf(calls.name, key == null ? "#" + entry.position() : "=" + key);
@@ -157,7 +160,7 @@ final class SharedListener<T> implements LogListener {
         }
     }
 
-    /** Throws if no transaction begins, or a dead letter cannot be stored. */
+    /** Throws if no transaction can be started, or if a dead letter cannot be stored. */
     private Outcome handle(LogEntry entry, int attempt) throws Exception {
         ReceivedMessage<T> message;
         try {

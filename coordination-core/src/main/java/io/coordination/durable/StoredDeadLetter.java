@@ -5,12 +5,13 @@ import io.coordination.channel.Body;
 import java.time.Instant;
 
 /**
- * A message of a durable topic that a listener has failed to handle. It stays in the database until it is redelivered or discarded.
+ * A message of a durable topic that a listener has failed to handle. It stays in the database until it is redelivered
+ * or discarded.
  *
- * @param id identifies this dead letter
- * @param node the id of the instance on which the last attempt failed
- * @param attempts how often the listener was called; 0 if the payload or its key could not be read
- * @param error the type and the message of the last exception, which may contain data of users
+ * @param id the id of this dead letter
+ * @param node the node id of the instance on which the last attempt failed
+ * @param attempts how many times the listener was called; 0 if the payload or its key could not be read
+ * @param error the type and message of the last exception, which may contain user data
  */
 public record StoredDeadLetter(
         String id,

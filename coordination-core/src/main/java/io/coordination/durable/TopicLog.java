@@ -10,15 +10,16 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * Keeps the messages of durable topics in commit order. A message is written without a position, and gets one after its commit. So a
- * reader that has seen a position has seen all earlier ones.
+ * Stores the messages of durable topics in commit order. A message is written without a position, and is assigned one
+ * after its commit. A reader that has seen a position has therefore seen all earlier positions.
  *
- * <p>Threads: any. Blocking: may. Failure: each method takes effect completely or not at all; after an exception it is unknown which.
+ * <p>Implementations must be thread-safe and may block. Each method is atomic; after an exception, it is unknown
+ * whether the call took effect.
  */
 public interface TopicLog {
 
     /**
-     * Writes a message into the outbox and the log, as {@link Outbox#add} does.
+     * Writes a message to the outbox and the log, like {@link Outbox#add}.
      *
      * @param committed runs after the commit, and must not block
      */
@@ -26,40 +27,50 @@ public interface TopicLog {
 
     record Added(Outbox.Row row, MessageId id) {}
 
-    /** Records for a day that a process writes all its durable messages into this log. */
+    /** Records that a process writes all its durable messages to this log. The record is kept for a day. */
     void announce(ProcessId writer);
 
     /**
-     * Adds a message that came through a link, unless the log has had it. Messages of one sender must come with rising numbers.
+     * Adds a message received over a link, unless it was already added. The messages of one sender must arrive in
+     * increasing number order.
      *
      * @param sender the process that numbered the message
-     * @return false if the sender has {@linkplain #announce announced} itself, so that none of its messages needs this call
+     * @return false if the sender has {@linkplain #announce announced} itself, so that none of its messages needs this
+     *     call
      */
     boolean accept(String topic, ProcessId sender, MessageId id, Body payload);
 
     /**
-     * Adds the messages that an ended process has left in the outbox alone, unless the log has had them.
+     * Adds the messages that a terminated process wrote only to the outbox, unless they were already added.
      *
-     * @param onlyLogged the topics whose messages leave the outbox. The others stay, and are broadcast from there
+     * @param onlyLogged the topics whose messages are removed from the outbox. Messages of other topics stay there and
+     *     are broadcast from it
      */
     void adopt(ProcessId owner, Set<String> onlyLogged);
 
     /**
-     * Gives the next positions to committed messages, in commit order.
+     * Assigns the next positions to committed messages, in commit order.
      *
-     * @return how many got one
+     * @return the number of messages that were assigned a position
      */
     int sequence(String topic, int maximum);
 
     /** {@return the first messages after a position} */
     List<LogEntry> read(String topic, long after, int maximum);
 
-    /** {@return the positions of messages by their keys, 0 for those without one} Deleted messages are left out. */
+    /**
+     * {@return the positions of messages by key, with 0 for a message that has no position yet} Deleted messages are
+     * omitted.
+     */
     Map<String, Long> positions(List<String> keys);
 
-    /** {@return the position of the first message that was committed at this time or later} */
+    /** {@return the position of the first message committed at or after the given time} */
     OptionalLong firstSince(String topic, long time);
 
-    /** {@return how many messages up to this position it has deleted} */
+    /**
+     * Deletes messages up to the given position.
+     *
+     * @return the number of deleted messages
+     */
     int delete(String topic, long upTo, int maximum);
 }

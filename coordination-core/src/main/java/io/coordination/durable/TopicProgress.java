@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The cursors of one topic at one moment.
+ * A snapshot of the cursors of one topic.
  *
- * @param hasUnsequenced whether committed messages wait for their positions
- * @param first the lowest position in the log; {@link Long#MAX_VALUE} if there is none
- * @param pending by the names of listeners that have deliveries or keys
+ * @param hasUnsequenced whether committed messages are waiting for a position
+ * @param first the lowest position in the log, or {@link Long#MAX_VALUE} if the log is empty
+ * @param pending the pending work by listener name, for listeners that have deliveries or keys
  */
 public record TopicProgress(
         String topic,
@@ -40,7 +40,7 @@ public record TopicProgress(
         pending = Map.copyOf(pending);
     }
 
-    /** {@return the cursor of the topic that has this kind} */
+    /** {@return the topic's cursor of the given kind} */
     public Cursor cursor(Kind kind) {
         return cursors.stream()
                 .filter(cursor -> cursor.kind() == kind)
@@ -60,7 +60,7 @@ public record TopicProgress(
         return cursors.stream().filter(Cursor::isListener).toList();
     }
 
-    /** The cursor of a listener on a node, or with an empty node that of the listener name. */
+    /** Returns the cursor of a listener on an instance or, if the node id is empty, the cursor of the listener name. */
     Optional<Cursor> find(String listener, String node) {
         return cursors.stream()
                 .filter(cursor ->
@@ -68,7 +68,7 @@ public record TopicProgress(
                 .findFirst();
     }
 
-    /** The instances that have a listener and run. */
+    /** Returns the running instances that have the listener. */
     List<Cursor> running(String listener) {
         return cursors.stream()
                 .filter(cursor -> cursor.isInstance() && cursor.listener().equals(listener))
@@ -80,12 +80,12 @@ public record TopicProgress(
         return pending.getOrDefault(listener, Pending.NOTHING);
     }
 
-    /** Some instance has handled each message up to the result for this listener. */
+    /** Returns the position up to which every message has been handled for this listener by at least one instance. */
     long handledBy(Cursor listener) {
         return Math.min(listener.position(), pendingOf(listener.listener()).first() - 1);
     }
 
-    /** All running instances have handled each message up to the result. */
+    /** Returns the position up to which all running instances have handled every message. */
     long handledByRunning() {
         long handled = head();
         for (Cursor listener : listeners()) {

@@ -15,12 +15,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The elections that this process holds, one after another: the lock, the answers, the outcome. */
+/** Tracks the elections that this process holds, one at a time: the lock, the responses and the outcome. */
 final class Ballot {
 
     /**
-     * The highest priority first, then the most knowledge, then the lowest process id. A process that knows all that another
-     * one knows, and more, has the larger sum. So the order respects causality, and it is total.
+     * Orders by highest priority, then most knowledge, then lowest process id. A process that knows strictly more than
+     * another has the larger sum, so the order is total and respects causality.
      */
     private static final Comparator<Candidate> ORDER = Comparator.comparingInt(Candidate::priority)
             .reversed()
@@ -33,10 +33,10 @@ final class Ballot {
     private final Map<ProcessId, Answer> answers = new TreeMap<>();
     private long number;
 
-    /** Until when it takes answers; {@link Alarm#NEVER} if it takes none. */
+    /** The deadline for responses, or {@link Alarm#NEVER} if no election is open. */
     private long until = Alarm.NEVER;
 
-    /** When this process got the lock; {@link Alarm#NEVER} if it does not have it. */
+    /** When this process acquired the lock, or {@link Alarm#NEVER} if it does not hold it. */
     private long lockedAt = Alarm.NEVER;
 
     Ballot(String group, GroupView view, ElectionOutlet outlet) {
@@ -79,7 +79,7 @@ final class Ballot {
         return isOpen() && (until <= now || answers.keySet().containsAll(view.linked()));
     }
 
-    /** Ends the election. Returns the processes that want to lead, the best first. */
+    /** Ends the election. Returns the processes that are willing to lead, best first. */
     List<Candidate> close() {
         until = Alarm.NEVER;
         List<SortedMap<String, Long>> clocks = answers.values().stream()
@@ -99,7 +99,7 @@ final class Ballot {
         return List.copyOf(candidates.subList(0, Math.min(candidates.size(), ElectionResult.MOST_CANDIDATES)));
     }
 
-    /** Drops the answers, and gives up the lock, or the wait for it. */
+    /** Stops collecting responses, and releases the lock or cancels the wait for it. */
     void giveUp() {
         until = Alarm.NEVER;
         lockedAt = Alarm.NEVER;
@@ -113,7 +113,10 @@ final class Ballot {
         }
     }
 
-    /** Only processes that are in all clocks count: some candidates may have forgotten a process that has left. */
+    /**
+     * Counts only processes that appear in all clocks, because some candidates may have forgotten a process that has
+     * left.
+     */
     private static long knowledge(VectorClock clock, List<SortedMap<String, Long>> all) {
         return clock.entries().entrySet().stream()
                 .filter(entry -> all.stream().allMatch(other -> other.containsKey(entry.getKey())))

@@ -4,10 +4,11 @@ import io.coordination.ProcessId;
 import java.time.Instant;
 
 /**
- * An instance that wanted to lead, in the order of these criteria. The last two are for people.
+ * An instance that was willing to lead. Candidates are ranked by priority, then knowledge, then process id; the start
+ * time and load are informational.
  *
- * @param knowledge how many messages it had heard of, from processes that all candidates knew
- * @param startedAt by its own clock
- * @param load of its machine in percent of all processors; -1 if not known
+ * @param knowledge the number of messages it had seen from processes known to all candidates
+ * @param startedAt its start time, according to its own clock
+ * @param load the load of its machine as a percentage of all processors, or -1 if unknown
  */
 public record Candidate(ProcessId process, int priority, long knowledge, Instant startedAt, int load) {}

@@ -18,7 +18,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Builds an {@link InstanceCoordinator}. Not safe for several threads. */
+/** Builds an {@link InstanceCoordinator}. Not thread-safe. */
 public final class CoordinatorBuilder {
 
     private static final int MOST_GROUPS = 1_000;
@@ -38,34 +38,40 @@ public final class CoordinatorBuilder {
 
     private Executor callbacks = Workers.onDemand("coordination-election");
 
-    /** Builds a coordinator without groups. The lock manager is not closed with it. */
+    /** Creates a builder without groups. Closing the coordinator does not close the lock manager. */
     public CoordinatorBuilder(ProcessId self, DistributedLockManager locks) {
         this.self = Objects.requireNonNull(self, "self");
         this.locks = Objects.requireNonNull(locks, "locks");
     }
 
-    /** Adds a group that this instance belongs to. All instances of a group need the same lease. */
+    /** Adds a group that this instance belongs to. All instances of a group must use the same lease. */
     public CoordinatorBuilder group(String name, GroupSettings settings) {
         if (groups.size() >= MOST_GROUPS && !groups.containsKey(name)) {
-            throw new IllegalArgumentException("There are at most " + MOST_GROUPS + " groups.");
+            throw new IllegalArgumentException("There must be at most " + MOST_GROUPS + " groups.");
         }
         groups.put(GroupSettings.requireName(name), Objects.requireNonNull(settings, "settings"));
         return this;
     }
 
-    /** The links to the other instances; to be started afterwards. Without links, the first instance that gets the lease leads. */
+    /**
+     * Sets the links to the other instances, which must be started afterwards. Without links, the first instance to
+     * acquire the lease becomes the leader.
+     */
     public CoordinatorBuilder channel(Channel value) {
         channel = Objects.requireNonNull(value, "channel");
         return this;
     }
 
-    /** The messages that this instance has heard of. Of candidates with the same priority, the one that has heard of more wins. */
+    /**
+     * Sets the vector clock of the messages that this instance has seen. Among candidates with the same priority, the
+     * one that has seen more messages wins.
+     */
     public CoordinatorBuilder clock(Supplier<VectorClock> value) {
         clock = Objects.requireNonNull(value, "clock");
         return this;
     }
 
-    /** The load of the machine in percent, for people; -1 if not known. */
+    /** Sets the source of the machine's load in percent, or -1 if unknown. The load is informational. */
     public CoordinatorBuilder load(IntSupplier value) {
         load = Objects.requireNonNull(value, "load");
         return this;
@@ -77,19 +83,19 @@ public final class CoordinatorBuilder {
         return this;
     }
 
-    /** Where listeners run. Threads of their own if not given. */
+    /** Sets the executor for listeners. By default, they run on dedicated threads. */
     public CoordinatorBuilder callbacks(Executor value) {
         callbacks = Objects.requireNonNull(value, "callbacks");
         return this;
     }
 
-    /** The clocks; a given {@link #scheduler} must use the same. */
+    /** Sets the time source. A custom {@link #scheduler} must use the same time source. */
     public CoordinatorBuilder timeSource(TimeSource value) {
         time = Objects.requireNonNull(value, "time");
         return this;
     }
 
-    /** The timer. It is not closed with the coordinator. */
+    /** Sets the scheduler. It is not closed with the coordinator. */
     public CoordinatorBuilder scheduler(Scheduler value) {
         scheduler = Objects.requireNonNull(value, "scheduler");
         return this;

@@ -12,20 +12,26 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Elects the leader of one group, as one process sees it. A pure state machine: {@link #at} sets the time of the steps that follow,
- * and effects go to an {@link ElectionOutlet}. Not safe for several threads.
+ * Elects the leader of one group, from the point of view of one process. A pure state machine: {@link #at} sets the
+ * time of the steps that follow,
+ * and effects go to an {@link ElectionOutlet}. Not thread-safe.
  *
  * <pre>
  * phase          means                               leaves by
- * FOLLOWER       another process leads, or will      no leader, back-off over -> CANDIDATE; hand-over to this one -> DECIDED
+ * FOLLOWER       another process leads, or will      no leader, back-off over -> CANDIDATE; hand-over to this one ->
+ * DECIDED
  * CANDIDATE      wants the lock of the election      has it -> VOTING; refused, or another process has it -> FOLLOWER
- * VOTING         collects answers                    all have come, or time is up -> DECIDED; no candidate -> FOLLOWER
- * DECIDED        the winner takes the lease          taken by this one -> LEADER; by another one, or not in time -> FOLLOWER
- * LEADER         has the lease                       asked to, or a better one has come -> STEPPING_DOWN; lease lost -> FOLLOWER
+ * VOTING         collects answers                    all received, or timed out -> DECIDED; no candidate -> FOLLOWER
+ * DECIDED        the winner takes the lease          taken by this one -> LEADER; by another one, or not in time ->
+ * FOLLOWER
+ * LEADER         has the lease                       asked to, or a better one has joined -> STEPPING_DOWN; lease lost
+ * ->
+ * FOLLOWER
  * STEPPING_DOWN  ends its work, and elects the next  lease released or lost -> FOLLOWER
  * </pre>
  *
- * <p>An election only chooses which process asks for the lease. So a lost or wrong message costs time, and never makes two leaders.
+ * <p>An election only chooses which process requests the lease, so a lost or incorrect message causes a delay but never
+ * two leaders.
  */
 final class Election {
 
@@ -42,13 +48,13 @@ final class Election {
     private boolean mayLead;
     private long now;
 
-    /** The number of the latest election that this process has heard of. */
+    /** The number of the latest election known to this process. */
     private long number;
 
-    /** While this process steps down: the one that it was asked to hand over to. */
+    /** While this process is stepping down, the process that it was asked to hand over to. */
     private @Nullable ProcessId successor;
 
-    /** While this process steps down: the result of the election that it has held meanwhile. */
+    /** While this process is stepping down, the result of the election that it held in the meantime. */
     private List<Candidate> elected = List.of();
 
     Election(String group, GroupSettings settings, ProcessId self, ElectionOutlet outlet) {
@@ -70,7 +76,7 @@ final class Election {
         return this;
     }
 
-    /** @param knowsAll whether no unknown process is about to link */
+    /** @param knowsAll whether all processes are known, so that no other is about to link */
     void start(boolean knowsAll, boolean hasOthers) {
         view.start(knowsAll, now);
         backoff.start(knowsAll && !hasOthers, now);
@@ -90,7 +96,7 @@ final class Election {
         } else if (ballot.isOpen()) {
             count();
         } else if (phase == Phase.DECIDED && backoff.reservedUntil() <= now) {
-            retreat(ElectionOutcome.NOT_TAKEN, backoff.winner() + " has not taken the lease in time");
+            retreat(ElectionOutcome.NOT_TAKEN, backoff.winner() + " did not acquire the lease in time");
         } else if (phase == Phase.LEADER) {
             ProcessId better = view.better(now);
             if (better != null) {
@@ -100,7 +106,10 @@ final class Election {
         view.beat(willing(), now);
     }
 
-    /** Whether this process is to begin an election. Without links it always wants the lease, as it does not hear of the end of a leader. */
+    /**
+     * Whether this process should start an election. Without links, it always competes for the lease, because it is not
+     * notified when a leader stops.
+     */
     private boolean isLeaderMissing() {
         return phase == Phase.FOLLOWER && mayLead && (view.isAlone() || view.leader() == null);
     }
@@ -109,17 +118,17 @@ final class Election {
         return phase == Phase.LEADER || phase == Phase.STEPPING_DOWN;
     }
 
-    /** Whether this process has won, and waits for the lease. */
+    /** Whether this process has won and is waiting for the lease. */
     private boolean isTakingLease() {
         return phase == Phase.DECIDED && backoff.isReservedFor(self);
     }
 
-    /** The priority with which this process wants to lead; null if it does not. */
+    /** Returns the priority of this process as a candidate, or null if it is not willing to lead. */
     private @Nullable Integer willing() {
         return mayLead && phase != Phase.STEPPING_DOWN && !backoff.isResting(now) ? settings.priority() : null;
     }
 
-    // ---- an election
+    // ---- holding an election
 
     private void begin() {
         backoff.reserve(null, now);
@@ -127,16 +136,16 @@ final class Election {
             backoff.reserve(self, now);
             takeLease("there is no leader, and no link");
         } else {
-            go(Phase.CANDIDATE, "nobody leads");
+            go(Phase.CANDIDATE, "there is no leader");
             outlet.takeLock();
         }
     }
 
-    /** The token of the lock is the number of the election. */
+    /** The fencing token of the lock serves as the election number. */
     void lockTaken(long token) {
         if (phase == Phase.CANDIDATE) {
             ballot.locked(now);
-            go(Phase.VOTING, "it has the lock of election " + token);
+            go(Phase.VOTING, "it holds the lock of election " + token);
             vote(token);
         }
     }
@@ -147,12 +156,12 @@ final class Election {
         count();
     }
 
-    /** The lock was refused, or lost. */
+    /** Called when the lock was refused or lost. */
     void lockLost() {
         if (ballot.isLocked()) {
-            retreat(ElectionOutcome.LOCK_LOST, "the lock of the election was lost");
+            retreat(ElectionOutcome.LOCK_LOST, "the election lock was lost");
         } else if (phase == Phase.CANDIDATE) {
-            abandon("the lock of the election was not acquired");
+            abandon("the election lock was not acquired");
         }
     }
 
@@ -162,10 +171,10 @@ final class Election {
         }
         List<Candidate> candidates = ballot.close();
         if (phase == Phase.STEPPING_DOWN) {
-            // Announced when the lease is free: before, the winner could not get it.
+            // Announce the result only once the lease is free, because the winner could not acquire it earlier
             elected = candidates;
         } else if (candidates.isEmpty()) {
-            retreat(ElectionOutcome.NO_CANDIDATE, "nobody wants to lead");
+            retreat(ElectionOutcome.NO_CANDIDATE, "no instance is willing to lead");
         } else {
             decided(self, new Decided(number, candidates, 0));
         }
@@ -176,7 +185,7 @@ final class Election {
         outlet.takeLease(Duration.ofNanos(backoff.reservedUntil() - now));
     }
 
-    /** Returns whether this process leads from now on. */
+    /** Returns whether this process is now the leader. */
     boolean leaseTaken(long term) {
         if (!isTakingLease()) {
             return false;
@@ -184,7 +193,7 @@ final class Election {
         ballot.tellOutcome(ElectionOutcome.ELECTED, now);
         backoff.settled();
         view.lead(term, now);
-        go(Phase.LEADER, "it has the lease, with term " + term);
+        go(Phase.LEADER, "it holds the lease, with term " + term);
         ballot.giveUp();
         return true;
     }
@@ -220,22 +229,25 @@ final class Election {
         backoff.reserve(null, now);
     }
 
-    // ---- the end of a leadership
+    // ---- ending a leadership
 
-    /** Begins to end the leadership of this process. The successor leads next; without one, the winner of an election. */
+    /**
+     * Starts ending the leadership of this process. The next leader is the successor or, if there is none, the winner
+     * of an election.
+     */
     void stepDown(@Nullable ProcessId next, String why) {
         if (phase == Phase.LEADER) {
             successor = next;
             go(Phase.STEPPING_DOWN, why);
             if (next == null && !view.linked().isEmpty()) {
-                // Needs no lock: only the leader does this.
+                // No lock is needed, because only the leader does this
                 vote(number + 1);
             }
             outlet.stop();
         }
     }
 
-    /** The work of this leader has ended, and its lease is released. */
+    /** Called when this leader's work has ended and its lease has been released. */
     void released() {
         if (phase != Phase.STEPPING_DOWN) {
             return;
@@ -253,7 +265,7 @@ final class Election {
         }
     }
 
-    /** The lease was refused, or lost. */
+    /** Called when the lease was refused or lost. */
     void leaseLost() {
         if (hasLease()) {
             long term = view.term();
@@ -273,11 +285,11 @@ final class Election {
         go(Phase.FOLLOWER, why);
     }
 
-    /** From now on this process begins no election, and does not want to lead. */
+    /** Stops this process from starting elections and from being a candidate. */
     void leave() {
         mayLead = false;
         if (phase == Phase.CANDIDATE || phase == Phase.VOTING || phase == Phase.DECIDED) {
-            abandon("this process goes");
+            abandon("this instance is leaving");
         }
         view.tellAll(willing(), now);
     }
@@ -299,7 +311,7 @@ final class Election {
             backoff.notBefore(now);
         }
         if (backoff.isReservedFor(process)) {
-            notTaken(process + " has won, and is not linked any more");
+            notTaken(process + " won, but is no longer linked");
         }
     }
 
@@ -312,7 +324,7 @@ final class Election {
         } else if (message instanceof Decided decided && decided.number() >= number) {
             decided(from, decided);
         } else if (message instanceof Declined declined && declined.number() == number && backoff.isReservedFor(from)) {
-            notTaken(from + " does not take the lease");
+            notTaken(from + " declined the lease");
         } else if (message instanceof Standing standing) {
             stands(from, standing);
         } else if (message instanceof Resigned resigned && resigned.term() >= view.term()) {
@@ -324,7 +336,7 @@ final class Election {
         number = call.number();
         if (phase == Phase.CANDIDATE || phase == Phase.VOTING) {
             ballot.giveUp();
-            go(Phase.FOLLOWER, by + " holds election " + number);
+            go(Phase.FOLLOWER, by + " is holding election " + number);
         }
         backoff.notBefore(now + 2 * window);
         if (view.leader() != null) {
@@ -365,14 +377,14 @@ final class Election {
         } else if (phase == Phase.FOLLOWER && next != null) {
             backoff.reserve(next, now);
             if (next.equals(self) && mayLead) {
-                takeLease(from + " hands over to it");
+                takeLease(from + " is handing over to it");
             }
         }
     }
 
     private void stands(ProcessId from, Standing standing) {
         if (hasLease() && standing.leader() != null && standing.term() > view.term()) {
-            // There is a later lease, so this one must be over.
+            // A later lease exists, so this lease must have ended
             outlet.giveLeaseUp();
             leaseLost();
         }
@@ -384,7 +396,7 @@ final class Election {
             boolean isWinner = leads != null && backoff.isReservedFor(leads);
             ballot.tellOutcome(isWinner ? ElectionOutcome.ELECTED : ElectionOutcome.LED_ALREADY, now);
             withdraw();
-            go(Phase.FOLLOWER, leads + " leads");
+            go(Phase.FOLLOWER, leads + " is the leader");
         }
         backoff.settled();
     }

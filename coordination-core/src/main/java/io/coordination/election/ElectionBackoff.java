@@ -5,15 +5,18 @@ import io.coordination.time.Alarm;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** When this process may begin an election: not while a winner is to take the lease, and later after each failure. */
+/**
+ * Determines when this process may start an election. It waits while a winner is acquiring the lease, and backs off
+ * after each failure.
+ */
 final class ElectionBackoff {
 
-    /** After a start other processes may lead already, and links take a moment. */
+    /** At startup, another process may already be the leader, and links take a moment to open. */
     private static final long LOOKS_AROUND = Duration.ofSeconds(1).toNanos();
 
     private static final int MOST_DOUBLINGS = 10;
 
-    /** Between the elections that several processes begin for the same reason. */
+    /** The offset between elections that several processes start for the same reason. */
     private static final long STAGGER = Duration.ofMillis(20).toNanos();
 
     private final GroupView view;
@@ -48,7 +51,7 @@ final class ElectionBackoff {
         notBefore = Math.max(notBefore, at + STAGGER * view.wantingBeforeSelf());
     }
 
-    /** An election has failed. The pause doubles each time, up to the length of a lease. */
+    /** Records a failed election. The delay doubles each time, up to the lease duration. */
     void failed(long now) {
         endAt(now + Math.min(lease, window << Math.min(failures++, MOST_DOUBLINGS)));
     }
@@ -58,13 +61,16 @@ final class ElectionBackoff {
         winner = null;
     }
 
-    /** Leaves the lease to the winner. The lease of the leader before may still run, and its store counts longer than it did. */
+    /**
+     * Reserves the lease for the winner. The previous leader's lease may still be valid, and expires later in the store
+     * than it does for its holder.
+     */
     void reserve(@Nullable ProcessId process, long now) {
         winner = process;
         winnerUntil = now + lease + lease / 2 + window;
     }
 
-    /** The process that is to take the lease; null if there is none. */
+    /** Returns the process that is expected to acquire the lease, or null if there is none. */
     @Nullable
     ProcessId winner() {
         return winner;
@@ -78,7 +84,7 @@ final class ElectionBackoff {
         return winnerUntil;
     }
 
-    /** After stepping down, this process leaves the leadership to others for the length of a lease. */
+    /** After stepping down, this process leaves the leadership to other processes for one lease duration. */
     void rest(long now) {
         restsUntil = now + lease;
     }

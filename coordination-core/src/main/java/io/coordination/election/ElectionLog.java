@@ -5,14 +5,14 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Logs what happens to elections: each decision at DEBUG, who leads at INFO. */
+/** Logs election events: each decision at DEBUG, and leader changes at INFO. */
 final class ElectionLog implements ElectionObserver {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.election");
 
     @Override
     public void phase(String group, Phase before, Phase now, String why) {
-        log.debug("{}: from {} to {}, as {}", group, before, now, why);
+        log.debug("{}: from {} to {}, because {}", group, before, now, why);
     }
 
     @Override
@@ -31,14 +31,13 @@ final class ElectionLog implements ElectionObserver {
 
     @Override
     public void decided(String group, ElectionResult result) {
-        log.debug("{}: {} has won election {}, as {}", group, result.winner(), result.number(), result.reason());
+        log.debug("{}: {} has won election {}, because {}", group, result.winner(), result.number(), result.reason());
     }
 
     @Override
     public void notStopped(String group, Leader leader, int bodies, int listeners) {
         log.error(
-                "{} gives up the leadership of {} although {} calls and {} listeners have not ended in time. What they write goes on"
-                        + " beside the next leader; term {} fences it. Have them end when they are interrupted.",
+                "{} is giving up the leadership of {} although {} calls and {} listeners have not" + " ended in time. They may keep writing concurrently with the next leader; term {}" + " fences their writes. Make them stop when they are interrupted.",
                 leader.process(),
                 group,
                 bodies,

@@ -5,17 +5,26 @@ import io.coordination.causal.VectorClock;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The messages about the leader of a group. Any of them may be lost: only the lease decides who leads. */
+/**
+ * The messages exchanged about the leader of a group. Any of them may be lost, because only the lease determines the
+ * leader.
+ */
 sealed interface ElectionMessage {
 
-    /** Asks who wants to lead. Its sender has the lock of the election with this number. */
+    /** Calls for candidates. The sender holds the lock of the election with this number. */
     record Call(long number) implements ElectionMessage {}
 
-    /** The answer to {@link Call}. Without a priority the sender does not want to lead. The load is in percent, -1 if not known. */
+    /**
+     * The response to a {@link Call}. A null priority means that the sender is not willing to lead. The load is a
+     * percentage, or -1 if unknown.
+     */
     record Answer(long number, @Nullable Integer priority, VectorClock clock, long startedAt, int load)
             implements ElectionMessage {}
 
-    /** The result of the election with this number, the winner first. {@code ending} is the term that the sender has given up; 0 for none. */
+    /**
+     * The result of the election with this number, with the winner first. {@code ending} is the term that the sender
+     * has given up, or 0 if there is none.
+     */
     record Decided(long number, List<Candidate> candidates, long ending) implements ElectionMessage {
 
         ProcessId winner() {
@@ -23,16 +32,19 @@ sealed interface ElectionMessage {
         }
     }
 
-    /** Its sender was to lead, and does not. The number is that of the last election it heard of; 0 if there was none. */
+    /**
+     * The sender was expected to become the leader, but will not. The number is that of the last election known to it,
+     * or 0 if there was none.
+     */
     record Declined(long number) implements ElectionMessage {}
 
     /**
-     * The leader as far as the sender knows, and whether the sender itself wants to lead.
+     * The leader known to the sender, and whether the sender itself is willing to lead.
      *
-     * @param priority null if the sender does not want to lead
-     * @param seesLeader whether it is the leader or linked to it
-     * @param term of the latest known leader; 0 if there was none
-     * @param age of the news of the leader, in milliseconds
+     * @param priority null if the sender is not willing to lead
+     * @param seesLeader whether the sender is the leader or is linked to it
+     * @param term the term of the latest known leader, or 0 if there was none
+     * @param age the age of the information about the leader, in milliseconds
      */
     record Standing(
             @Nullable Integer priority,
@@ -41,6 +53,6 @@ sealed interface ElectionMessage {
             long term,
             long age) implements ElectionMessage {}
 
-    /** Its sender has given up its term. {@code next}, if it is there, takes over without an election. */
+    /** The sender has given up its term. If {@code next} is set, that process takes over without an election. */
     record Resigned(long term, @Nullable ProcessId next) implements ElectionMessage {}
 }

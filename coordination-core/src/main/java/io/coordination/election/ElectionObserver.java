@@ -4,24 +4,27 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Learns what happens to elections: for metrics, history, events. Does nothing by default.
+ * Receives election events, for example for metrics, history or application events. All methods do nothing by default.
  *
- * <p>Threads: any, one call after another. Must not block and not throw.
+ * <p>Methods are called sequentially, on any thread. Implementations must not block or throw.
  */
 public interface ElectionObserver {
 
-    /** The phase of this instance has changed; {@code why} is for people. */
+    /** The phase of this instance has changed. The reason is a human-readable description. */
     default void phase(String group, Phase before, Phase now, String why) {}
 
-    /** The group has another leader than before; null if it has none. */
+    /** The leader of the group has changed. {@code leader} is null if the group has none. */
     default void leader(String group, @Nullable Leader leader) {}
 
-    /** An election that this instance held has ended. */
+    /** An election held by this instance has ended. */
     default void ended(String group, ElectionOutcome outcome, Duration took) {}
 
     /** A winner was announced, by this instance or another one. */
     default void decided(String group, ElectionResult result) {}
 
-    /** The work of a leader has not ended in time: so many calls and listeners go on beside the next leader. The term fences them. */
+    /**
+     * A leader's work did not end in time, so the given numbers of calls and listeners keep running concurrently with
+     * the next leader. The term fences their writes.
+     */
     default void notStopped(String group, Leader leader, int bodies, int listeners) {}
 }

@@ -2,14 +2,14 @@ package io.coordination.election;
 
 /** How an election ended for the instance that held it. */
 public enum ElectionOutcome {
-    /** The winner leads. */
+    /** The winner became the leader. */
     ELECTED,
-    /** Another instance already led. */
+    /** Another instance was already the leader. */
     LED_ALREADY,
-    /** No instance wanted to lead. */
+    /** No instance was willing to lead. */
     NO_CANDIDATE,
-    /** The winner has not taken the lease. */
+    /** The winner did not acquire the lease. */
     NOT_TAKEN,
-    /** The lock of the election was lost before its end. */
+    /** The election lock was lost before the election ended. */
     LOCK_LOST
 }

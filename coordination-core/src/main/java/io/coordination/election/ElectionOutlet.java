@@ -6,21 +6,27 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the effects of an {@link Election}. */
+/** Receives the effects of an {@link Election}. */
 interface ElectionOutlet {
 
     void send(ProcessId to, ElectionMessage message);
 
-    /** Followed by {@link Election#lockTaken} or {@link Election#lockLost}, unless {@link #giveLockUp} comes first. */
+    /**
+     * Requests the election lock. Followed by {@link Election#lockTaken} or {@link Election#lockLost}, unless
+     * {@link #giveLockUp} is called first.
+     */
     void takeLock();
 
-    /** Releases the lock, or ends the wait for it. */
+    /** Releases the lock, or cancels the wait for it. */
     void giveLockUp();
 
-    /** Followed by {@link Election#leaseTaken} or {@link Election#leaseLost}, unless {@link #giveLeaseUp} comes first. */
+    /**
+     * Requests the leader lease. Followed by {@link Election#leaseTaken} or {@link Election#leaseLost}, unless
+     * {@link #giveLeaseUp} is called first.
+     */
     void takeLease(Duration waitAtMost);
 
-    /** Releases the lease, or ends the wait for it. Work under it is interrupted. */
+    /** Releases the lease, or cancels the wait for it. Work running under the lease is interrupted. */
     void giveLeaseUp();
 
     /** Ends the work of this leader, then releases the lease; followed by {@link Election#released}. */

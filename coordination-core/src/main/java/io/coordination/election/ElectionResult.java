@@ -6,8 +6,8 @@ import java.util.List;
 /**
  * The result of an election.
  *
- * @param number rises with each election of a group
- * @param candidates those that answered in time, the winner first; at most {@link #MOST_CANDIDATES}
+ * @param number increases with each election of a group
+ * @param candidates the candidates that responded in time, with the winner first; at most {@link #MOST_CANDIDATES}
  */
 public record ElectionResult(long number, ProcessId decidedBy, ProcessId winner, List<Candidate> candidates) {
 
@@ -16,11 +16,11 @@ public record ElectionResult(long number, ProcessId decidedBy, ProcessId winner,
     public ElectionResult {
         candidates = List.copyOf(candidates);
         if (candidates.isEmpty() || !candidates.get(0).process().equals(winner)) {
-            throw new IllegalArgumentException("The winner " + winner + " is the first of the candidates.");
+            throw new IllegalArgumentException("The winner " + winner + " must be the first of the candidates.");
         }
     }
 
-    /** {@return why the winner won, in words} */
+    /** {@return a human-readable reason why the winner won} */
     public String reason() {
         if (candidates.size() == 1) {
             return "it was the only candidate";
@@ -31,10 +31,8 @@ public record ElectionResult(long number, ProcessId decidedBy, ProcessId winner,
             return "its priority " + first.priority() + " is the highest; the next is " + second.priority();
         }
         if (first.knowledge() != second.knowledge()) {
-            return "of those with priority " + first.priority() + " it had heard of the most messages: "
-                    + first.knowledge() + "; the next of " + second.knowledge();
+            return "among the candidates with priority " + first.priority() + " it had seen the most messages: " + first.knowledge() + "; the runner-up had seen " + second.knowledge();
         }
-        return "of those with priority " + first.priority() + " and " + first.knowledge()
-                + " messages it is the first by node id";
+        return "among the candidates with priority " + first.priority() + " and " + first.knowledge() + " messages it is the first by node id";
     }
 }

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Messages of elections as bytes, version 1, as {@code docs/wire.md} lays them out. */
+/** Encodes and decodes election messages in version 1 of the format described in {@code docs/wire.md}. */
 final class ElectionWire {
 
     private static final long MOST = Long.MAX_VALUE;
@@ -70,7 +70,7 @@ final class ElectionWire {
             in.end();
             return envelope;
         } catch (IllegalArgumentException refused) {
-            // Names and node ids check themselves
+            // Names and node ids are validated on construction
             throw in.malformed(String.valueOf(refused.getMessage()));
         }
     }
@@ -117,7 +117,7 @@ final class ElectionWire {
 
         @Override
         protected String source() {
-            return "A message of " + from + " about an election";
+            return "An election message from " + from;
         }
 
         ElectionMessage message() throws MalformedMessageException {
@@ -134,7 +134,7 @@ final class ElectionWire {
         long positive() throws MalformedMessageException {
             long value = number(MOST);
             if (value == 0) {
-                throw malformed("terms and elections are numbered from 1");
+                throw malformed("terms and election numbers must be at least 1");
             }
             return value;
         }
@@ -142,13 +142,13 @@ final class ElectionWire {
         List<Candidate> candidates() throws MalformedMessageException {
             int size = count(ElectionResult.MOST_CANDIDATES, LEAST_BYTES_OF_A_CANDIDATE);
             if (size == 0) {
-                throw malformed("an election without candidates has no winner");
+                throw malformed("an election result must have at least one candidate");
             }
             List<Candidate> candidates = new ArrayList<>(size);
             for (int i = 0; i < size; i++) {
                 ProcessId process = process();
                 if (process == null) {
-                    throw malformed("a candidate is nobody");
+                    throw malformed("a candidate has no process id");
                 }
                 candidates.add(new Candidate(
                         process, inRange(signed()), number(MOST), Instant.ofEpochMilli(signed()), load()));
@@ -168,7 +168,7 @@ final class ElectionWire {
 
         private int inRange(long priority) throws MalformedMessageException {
             if (Math.abs(priority) > GroupSettings.HIGHEST_PRIORITY || priority == Long.MIN_VALUE) {
-                throw malformed("there is no priority " + priority);
+                throw malformed("the priority " + priority + " is out of range");
             }
             return (int) priority;
         }
@@ -176,7 +176,7 @@ final class ElectionWire {
         int load() throws MalformedMessageException {
             long load = signed();
             if (load < -1 || load > MOST_LOAD) {
-                throw malformed("a load is " + load + " percent");
+                throw malformed("the load of " + load + " percent is out of range");
             }
             return (int) load;
         }
@@ -185,7 +185,7 @@ final class ElectionWire {
             try {
                 return VectorClock.fromBytes(bytes(LARGEST_CLOCK));
             } catch (IllegalArgumentException refused) {
-                throw malformed("a clock is none: " + refused.getMessage());
+                throw malformed("a clock is invalid: " + refused.getMessage());
             }
         }
     }

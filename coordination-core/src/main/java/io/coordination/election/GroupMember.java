@@ -19,15 +19,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** This instance in one group: runs the effects of its {@link Election}, and ends the work of a leader. Only {@link #term} is used outside of steps. */
+/**
+ * This instance's membership in one group. Executes the effects of its {@link Election}, and stops the leader's work.
+ * Only {@link #term} is used outside of steps.
+ */
 final class GroupMember implements ElectionOutlet {
 
     static final Destination ELECTION = new Destination("election");
 
-    /** A process that dies while it holds an election delays the next one by this time. */
+    /** A process that crashes while holding an election delays the next election by this time. */
     private static final Duration LOCK_LEASE = Duration.ofSeconds(2);
 
-    /** Short, as few processes wait at a time, and the group has no leader meanwhile. */
+    /** Short, because few processes wait at a time and the group has no leader in the meantime. */
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(10);
 
     private static final long LOOK = Duration.ofSeconds(1).toNanos();
@@ -45,7 +48,7 @@ final class GroupMember implements ElectionOutlet {
     private long lookAt;
     private long termFromStore;
 
-    /** While the work of this leader ends: when it gives the lease up at the latest. */
+    /** While this leader's work is stopping, the deadline for giving up the lease. */
     private long stopBy = Alarm.NEVER;
 
     private volatile @Nullable LeaderTerm term;
@@ -70,7 +73,7 @@ final class GroupMember implements ElectionOutlet {
         this.election = new Election(group, settings, participant.self(), this);
     }
 
-    /** The leadership of this instance, which may have ended; null if it does not lead. */
+    /** Returns the leadership of this instance, which may have ended, or null if it is not the leader. */
     @Nullable
     LeaderTerm term() {
         return term;
@@ -84,7 +87,7 @@ final class GroupMember implements ElectionOutlet {
         return election.view.status(election.phase, now);
     }
 
-    /** Returns when there is something to do next. */
+    /** Returns the time at which the next action is due. */
     long tick(long now) {
         if (election.due() <= now) {
             election.at(now).tick();
@@ -112,7 +115,10 @@ final class GroupMember implements ElectionOutlet {
         return Math.min(Math.min(election.due(), lookAt), stopBy);
     }
 
-    /** Asks the store who leads. The leader may have no link to this process. The store tells it while it waits for the lease. */
+    /**
+     * Queries the store for the leader, which may have no link to this process. The store reports the holder while this
+     * process is waiting for the lease.
+     */
     private void lookForLeader() {
         if (election.phase == Phase.DECIDED) {
             stepper.afterwards(() -> participant
@@ -121,7 +127,7 @@ final class GroupMember implements ElectionOutlet {
                     .map(LockStatus::elsewhere)
                     .ifPresent(leader -> stepper.act(now -> {
                         long its = leader.token().value();
-                        // A leader that was linked is not taken for alive only because its lease still runs
+                        // A previously linked leader is not assumed to be alive just because its lease is still valid
                         if (its > election.view.term() || its == termFromStore) {
                             termFromStore = its;
                             boolean unused = election.view.hear(leader.process(), its, now, now);
@@ -130,7 +136,7 @@ final class GroupMember implements ElectionOutlet {
         }
     }
 
-    // ---- the work of a leader
+    // ---- the leader's work
 
     /** Returns whether work may begin in this term. */
     boolean enter(LeaderTerm under, LeaderWork body) {
@@ -138,9 +144,9 @@ final class GroupMember implements ElectionOutlet {
     }
 
     void tellNow(Listeners.Registration listener, long now) {
-        Leader leads = status(now).leader();
+        Leader currentLeader = status(now).leader();
         LeaderTerm own = term;
-        stepper.afterwards(() -> listener.tell(each -> each.changed(group, leads), () -> {}));
+        stepper.afterwards(() -> listener.tell(each -> each.changed(group, currentLeader), () -> {}));
         if (own != null && own.isHeld()) {
             stepper.afterwards(() -> listener.tell(each -> each.elected(own), () -> {}));
         }
@@ -154,14 +160,14 @@ final class GroupMember implements ElectionOutlet {
     private void leads(Lease taken, long now) {
         LeaderTerm begun = new LeaderTerm(group, taken);
         if (!begun.isHeld()) {
-            // This process was paused when the lease came, and it has run out since.
+            // This process was paused when the lease was granted, and the lease has since expired
             releaseLease();
             election.at(now).leaseLost();
         } else if (!election.at(now).leaseTaken(taken.token().value())) {
             releaseLease();
         } else {
             term = begun;
-            listeners.all().forEach(each -> stepper.afterwards(() -> each.tell(told -> told.elected(begun), () -> {})));
+            listeners.all().forEach(each -> stepper.afterwards(() -> each.tell(listener -> listener.elected(begun), () -> {})));
         }
     }
 
@@ -172,7 +178,9 @@ final class GroupMember implements ElectionOutlet {
         complete(ended);
     }
 
-    /** Ends the work of this term, once: interrupts its calls, and tells its listeners. */
+    /**
+     * Ends the work of this term by interrupting its calls and notifying its listeners. Has no effect if called again.
+     */
     private void revoke(@Nullable LeaderTerm ending) {
         if (ending != null && !ending.isOver) {
             ending.isOver = true;

@@ -5,19 +5,20 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * How an instance takes part in the elections of one group.
+ * The settings with which an instance participates in the elections of one group.
  *
- * @param priority of this instance: the highest one wins; from -1,000 to 1,000
- * @param mayLead whether it can be elected; if not, it only knows who leads
- * @param preference what happens when an instance with a higher priority than the leader's comes
- * @param window how long candidates have to answer; an election is over sooner if all have
- * @param lease how long leadership outlives a leader that has died. Stores may grant it for less at a time
- * @param stopWithin how long a leader that steps down waits for its work to end before it lets go all the same
+ * @param priority the priority of this instance, from -1,000 to 1,000; the highest wins
+ * @param mayLead whether this instance can be elected; if not, it only tracks the leader
+ * @param preference what happens when an instance with a higher priority than the leader joins
+ * @param window how long candidates have to respond; an election ends earlier if all have responded
+ * @param lease how long the leadership lasts after a leader has crashed. Stores may grant it in shorter increments
+ * @param stopWithin how long a leader that is stepping down waits for its work to end before it releases the lease
+ *     anyway
  */
 public record GroupSettings(
         int priority, boolean mayLead, Preference preference, Duration window, Duration lease, Duration stopWithin) {
 
-    /** The highest priority; the lowest is as far below zero. */
+    /** The highest priority. The lowest priority is its negation. */
     public static final int HIGHEST_PRIORITY = 1_000;
 
     static final int LONGEST_NAME = 128;
@@ -30,18 +31,20 @@ public record GroupSettings(
     private static final GroupSettings DEFAULTS = new GroupSettings(
             0, true, Preference.STICKY, Duration.ofMillis(500), Duration.ofSeconds(10), Duration.ofSeconds(30));
 
-    /** Which instance a group wants as its leader. */
+    /** Determines which instance a group prefers as its leader. */
     public enum Preference {
-        /** The present leader, until it ends. */
+        /** The current leader, until it stops. */
         STICKY,
-        /** The instance with the highest priority. A leader hands over to it when it has been there for a while. */
+        /**
+         * The instance with the highest priority. The leader hands over once that instance has been present for a
+         * while.
+         */
         PRIORITY
     }
 
     public GroupSettings {
         if (Math.abs((long) priority) > HIGHEST_PRIORITY) {
-            throw new IllegalArgumentException("priority is from " + -HIGHEST_PRIORITY + " to " + HIGHEST_PRIORITY
-                    + ", but was " + priority + ".");
+            throw new IllegalArgumentException("priority must be from " + -HIGHEST_PRIORITY + " to " + HIGHEST_PRIORITY + ", but was " + priority + ".");
         }
         Objects.requireNonNull(preference, "preference");
         requireBetween("window", window, SHORTEST_WINDOW, LONGEST_WINDOW);
@@ -49,16 +52,13 @@ public record GroupSettings(
         requireBetween("stopWithin", stopWithin, Duration.ZERO, LONGEST);
     }
 
-    /** Returns the name of a group. Throws {@link IllegalArgumentException} if no group can have this name. */
+    /** Validates and returns a group name. Throws {@link IllegalArgumentException} if the name is invalid. */
     public static String requireName(String group) {
         Objects.requireNonNull(group, "group");
         if (group.isBlank()
                 || group.length() > LONGEST_NAME
                 || group.chars().anyMatch(each -> Character.isISOControl(each) || Character.isSurrogate((char) each))) {
-            throw new IllegalArgumentException("The name of a group has 1 to " + LONGEST_NAME
-                    + " characters, is not blank, and has no control characters and no surrogates, but was \""
-                    + LogText.of(group)
-                    + "\".");
+            throw new IllegalArgumentException("The name of a group must have 1 to " + LONGEST_NAME + " characters, must not be blank, and must not contain control characters or surrogates," + " but was \"" + LogText.of(group) + "\".");
         }
         return group;
     }
@@ -94,7 +94,7 @@ public record GroupSettings(
 
     private static void requireBetween(String what, Duration value, Duration least, Duration most) {
         if (Objects.requireNonNull(value, what).compareTo(least) < 0 || value.compareTo(most) > 0) {
-            throw new IllegalArgumentException(what + " is from " + least + " to " + most + ", but was " + value + ".");
+            throw new IllegalArgumentException(what + " must be from " + least + " to " + most + ", but was " + value + ".");
         }
     }
 }

@@ -4,11 +4,11 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one group, as one instance sees it.
+ * The state of one group, as seen by one instance.
  *
  * @param leader null if no leader is known
- * @param unchangedFor how long the leader has been the same, or missing
- * @param last the latest known election; null if there was none
+ * @param unchangedFor how long the group has had the same leader, or no leader
+ * @param last the latest known election, or null if there was none
  */
 public record GroupStatus(
         String group,
