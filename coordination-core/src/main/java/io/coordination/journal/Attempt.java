@@ -10,40 +10,47 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An attempt as its owner knows it. A pure state machine: it is told what was written and read, and says which rollback may run and how the attempt
- * is closed. The owner never undoes a step that a verdict of success may keep, and never forgets one that has begun and is neither kept nor undone.
+ * The owner's view of an attempt. A pure state machine: it is notified of writes and reads, and decides which rollbacks
+ * may run and how the attempt is closed. The owner never undoes a step that a success verdict may keep, and never
+ * forgets a step that has begun and is neither kept nor undone.
  */
 final class Attempt {
 
-    /** The owner's knowledge of the verdict. */
+    /** The verdict, as far as the owner knows. */
     enum Verdict {
-        /** No success can be committed, unless the owner sends one. */
+        /** No success can be committed unless the owner sends one. */
         OPEN,
-        /** A success is inserted in a transaction, whose outcome is unknown. */
+        /** A success was inserted in a transaction whose outcome is unknown. */
         IN_TRANSACTION,
-        /** A success was sent with its commit, and may still arrive. */
+        /** A success was sent together with its commit and may still arrive. */
         UNANSWERED,
         SUCCESS,
-        /** An instance has taken the attempt over. */
+        /** An instance has taken over the attempt. */
         ABORTED,
-        /** A success was sent, and the journal no longer has the attempt. */
+        /** A success was sent, but the journal no longer contains the attempt. */
         FORGOTTEN
     }
 
-    /** The last write of the owner. */
+    /** The owner's final write. */
     sealed interface Closing {
 
         /** Nothing is left to undo. */
         record Write(List<Change> changes) implements Closing {}
 
-        /** Recovery undoes the rest, with the results that the aborts have. */
+        /** Recovery undoes the remaining steps, using the results stored in the aborts. */
         record Release(List<End> aborts) implements Closing {}
 
-        /** These steps ran on after the takeover, so their rollbacks must run once more. The root comes first, even if it needs none. */
+        /**
+         * These steps kept running after the takeover, so their rollbacks must run again. The root comes first, even if
+         * it needs no rollback.
+         */
         record Repeat(List<Late> steps) implements Closing {}
     }
 
-    /** @param usesAttemptId whether its body has read the attempt id, so that its rollback cannot hit a later attempt */
+    /**
+     * @param usesAttemptId whether the step's body has read the attempt id, in which case its rollback cannot affect a
+     *     later attempt
+     */
     record Late(Intent intent, String result, boolean needsRollback, boolean usesAttemptId) {}
 
     private static final class Step {
@@ -92,24 +99,27 @@ final class Attempt {
         return steps.size() > 1;
     }
 
-    /** An intent is about to be written. */
+    /** Records that an intent is about to be written. */
     void writes(Intent intent) {
         steps.putIfAbsent(intent.id(), new Step(intent));
     }
 
-    /** An intent was not written, as another step has its operation id. */
+    /** Discards an intent that was not written because another step has its operation id. */
     void discard(String stepId) {
         steps.remove(stepId);
     }
 
-    /** An intent is committed. For a nested step, the root must have been read since. Returns whether the body may run. */
+    /**
+     * Records that an intent was committed, and returns whether the body may run. For a nested step, the root must have
+     * been read after that commit.
+     */
     boolean begins(String stepId) {
         boolean mayRun = verdict == Verdict.OPEN;
         step(stepId).hasBegun |= mayRun;
         return mayRun;
     }
 
-    /** The success of a nested step is committed, so any rollback comes after its work. */
+    /** Records that the success of a nested step was committed, so any rollback runs after its work. */
     void ended(String stepId) {
         step(stepId).hasEnded = true;
     }
@@ -119,9 +129,9 @@ final class Attempt {
     }
 
     /**
-     * Returns the verdict of success to write.
+     * Returns the success verdict to write.
      *
-     * @param hasSucceeded tells whether a nested step and all steps around it have succeeded
+     * @param hasSucceeded tests whether a nested step and all of its enclosing steps have succeeded
      */
     End success(String result, Predicate<String> hasSucceeded) {
         Set<String> excluded = new TreeSet<>();
@@ -134,7 +144,7 @@ final class Attempt {
     }
 
     /**
-     * A success is about to be written. Returns false if it must not be.
+     * Records that a success is about to be written. Returns false if it must not be written.
      *
      * @param how {@link Verdict#IN_TRANSACTION} or {@link Verdict#UNANSWERED}
      */
@@ -147,19 +157,22 @@ final class Attempt {
         return true;
     }
 
-    /** The success was sent together with the commit, and neither was answered. So the end of the transaction cannot be awaited. */
+    /**
+     * Records that the success was sent together with the commit and no response arrived, so the end of the transaction
+     * cannot be awaited.
+     */
     void mayArriveLater() {
         if (verdict == Verdict.IN_TRANSACTION) {
             verdict = Verdict.UNANSWERED;
         }
     }
 
-    /** The journal has this verdict. */
+    /** Records the verdict found in the journal. */
     void decided(boolean isSuccess) {
         verdict = isSuccess ? Verdict.SUCCESS : Verdict.ABORTED;
     }
 
-    /** The root was read; null if it does not exist. */
+    /** Records the result of reading the root, which is null if the root does not exist. */
     void read(@Nullable StoredStep root) {
         End end = root == null ? null : root.end();
         if (isDecided()) {
@@ -172,7 +185,7 @@ final class Attempt {
         }
     }
 
-    /** The root was read after the transaction with the success had ended in the database. */
+    /** Records a read of the root made after the transaction containing the success ended in the database. */
     void readAfterTransaction(@Nullable StoredStep root) {
         read(root);
         if (verdict == Verdict.IN_TRANSACTION) {
@@ -184,18 +197,20 @@ final class Attempt {
         return verdict == Verdict.SUCCESS || isTakenOver();
     }
 
-    /** Whether nothing of the attempt may be committed any more. */
+    /** Whether the attempt may no longer commit anything. */
     boolean isTakenOver() {
         return verdict == Verdict.ABORTED || verdict == Verdict.FORGOTTEN;
     }
 
-    /** The executor wants to undo a step, so it cannot count. */
+    /** Records that the executor wants to undo a step, so the step can no longer be kept. */
     void lose(String stepId, String result) {
         step(stepId).isLost = true;
         step(stepId).result = result;
     }
 
-    /** Whether the owner may run a rollback itself. Unless the attempt is decided, the root must just have been read. */
+    /**
+     * Whether the owner may run the rollback itself. Unless the attempt is decided, the root must have just been read.
+     */
     boolean mayUndo(String stepId) {
         return needsRollback(step(stepId)) && (verdict == Verdict.OPEN || verdict == Verdict.SUCCESS);
     }
@@ -210,7 +225,7 @@ final class Attempt {
                 && (verdict != Verdict.OPEN || steps.values().stream().anyMatch(this::needsRollback));
     }
 
-    /** No body or rollback of the attempt runs in this process any more. */
+    /** Closes the attempt. Call this only when none of its bodies or rollbacks is still running in this process. */
     Closing close() {
         List<Step> left = steps.values().stream().filter(this::needsRollback).toList();
         if (verdict == Verdict.ABORTED) {

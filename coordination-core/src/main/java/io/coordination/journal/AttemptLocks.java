@@ -12,12 +12,15 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The locks of a running attempt: those of its operations, and the innermost one around each. All stay held until the attempt has ended, as their next
- * holder undoes an open attempt. The executor keeps the first kind. Safe for any thread.
+ * The locks of a running attempt: the locks of its operations, and the innermost lock enclosing each operation. All of
+ * them stay held until the attempt ends, because the next holder undoes any open attempt. The executor retains the
+ * operations' own locks. Thread-safe.
  */
 final class AttemptLocks {
 
-    /** The lease of a leader is held for too long to wait for it, and its successor must not wait for a rollback. */
+    /**
+     * Leader leases are excluded. They are held too long to wait for, and a new leader must not wait for a rollback.
+     */
     private static final String LEADERSHIP = "leader";
 
     private final DistributedLockManager manager;
@@ -47,7 +50,7 @@ final class AttemptLocks {
         return List.copyOf(locks);
     }
 
-    /** Runs a rollback under the kept locks, on any thread. */
+    /** Runs a rollback under the retained locks. May be called on any thread. */
     void runUnder(Callable<?> rollback) throws Exception {
         Rollbacks.runUnder(kept, rollback);
     }

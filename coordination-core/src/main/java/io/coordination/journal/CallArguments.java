@@ -5,14 +5,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The arguments of one call, as they were before its body.
+ * A snapshot of a call's arguments, taken before its body runs.
  *
- * @param json empty if no rollback needs them
- * @param fingerprint only a call with an id needs it
+ * @param json the serialized arguments; empty if no rollback needs them
+ * @param fingerprint supplies the fingerprint, which only a call with an id needs
  */
 record CallArguments(Definition definition, String json, Supplier<String> fingerprint) {
 
-    /** @param hasId false also if the call gets its id later */
+    /** @param hasId whether the call already has an id; false even if it gets one later */
     static CallArguments of(Definition definition, List<@Nullable Object> values, boolean hasId) {
         String json = definition.writeArguments(values);
         if (!hasId && !json.isEmpty()) {

@@ -2,18 +2,20 @@ package io.coordination.journal;
 
 import org.jspecify.annotations.Nullable;
 
-/** A write to one step. A step that no longer exists is left out. */
+/** A write to one step. It is skipped if the step no longer exists. */
 public record Change(Intent step, Kind kind) {
 
-    /** The writes. All but the first also remove the step from its locks. */
+    /** The kinds of change. All except the first also detach the step from its locks. */
     public enum Kind {
-        /** Its rollback has run, and is not needed again. Unless it is a root, its operation id is free. */
+        /**
+         * The step's rollback has run and is not needed again. Unless the step is a root, its operation id is released.
+         */
         UNDONE,
-        /** Closes it. It keeps its operation id and its end until the end of the retention. */
+        /** Closes the step. It keeps its operation id and its end record until the retention period expires. */
         KEEP,
-        /** As {@link #KEEP}, and its operation id is free. */
+        /** Like {@link #KEEP}, but releases the operation id. */
         KEEP_WITHOUT_ID,
-        /** Deletes it, with its end. */
+        /** Deletes the step and its end record. */
         DELETE
     }
 

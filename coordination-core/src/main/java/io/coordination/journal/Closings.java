@@ -14,19 +14,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Does the last write of each attempt that has ended in this process. It keeps trying, as no other instance looks at the attempts of a living owner.
- * No attempt begins while the journal is unavailable, so the waiting ones are bounded. Safe for any thread.
+ * Performs the final write for each attempt that has ended in this process. It retries indefinitely, because no other
+ * instance touches the attempts of a live owner. The backlog is bounded, because no attempt begins while the journal is
+ * unavailable. Thread-safe.
  */
 final class Closings {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
-    /** No caller waits for the closing of a success. Collecting them saves commits. */
+    /** No caller waits for a successful attempt to be closed, so these writes are batched to save commits. */
     private static final Duration DELAY = Duration.ofMillis(100);
 
     private static final int BATCH_SIZE = 500;
 
-    /** Beyond this, callers close their attempts themselves. */
+    /** Beyond this limit, callers close their attempts themselves. */
     private static final int MAXIMUM_WAITING = 10_000;
 
     private record Success(String attempt, List<Change> changes) {}
@@ -46,13 +47,13 @@ final class Closings {
         this.lateSteps = new LateSteps(context, owner);
         this.recoverNow = recoverNow;
         this.writing = context.task("The cleanup of durable operations", this::writeSuccesses);
-        this.retrying = context.task("The end of a durable operation", this::retry);
+        this.retrying = context.task("The closing of a durable operation", this::retry);
     }
 
-    /** @param success a verdict that is still to be written; null if there is none */
+    /** @param success a verdict that has yet to be written, or null if there is none */
     void close(RunningAttempt attempt, @Nullable End success) {
         if (!attempt.ask(Attempt::hasBegun)) {
-            // If an unanswered intent arrives after all, recovery finds it
+            // If an unconfirmed intent is committed later, recovery finds it
             owner.leave(attempt.id);
             return;
         }
@@ -63,7 +64,7 @@ final class Closings {
         try {
             closing.run();
         } catch (RuntimeException | Error failure) {
-            log.debug("The operation {} is closed later", attempt.operationId(), failure);
+            log.debug("Closing the operation {} failed and will be retried", attempt.operationId(), failure);
             failed.add(closing);
             retrying.requestAfter(DELAY);
         }
@@ -77,7 +78,7 @@ final class Closings {
             }
             if (attempt.ask(Attempt::isTakenOver)) {
                 log.warn(
-                        "The operation {} is undone although its caller's transaction was committed: an instance took it over first.",
+                        "The operation {} is undone although its caller's transaction was committed:" + " an instance took it over first.",
                         attempt.operationId());
             }
         }
@@ -131,7 +132,7 @@ final class Closings {
         }
     }
 
-    /** If a write fails, recovery finds the attempts, and closes them. */
+    /** If a write fails, recovery finds and closes the attempts. */
     private void writeSuccesses() {
         List<Success> batch = new ArrayList<>();
         while (successes.drainTo(batch, BATCH_SIZE) > 0) {

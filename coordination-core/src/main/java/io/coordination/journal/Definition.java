@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A kind of durable operation: how its arguments and its result are stored, and how it is undone.
+ * The definition of a durable operation: how its arguments and result are stored, and how it is undone.
  *
  * @param rollback null if there is nothing to undo
  */
@@ -19,7 +19,7 @@ record Definition(
         ValueCodec codec,
         int maximumSize) {
 
-    /** Empty if no rollback needs them. */
+    /** Returns an empty string if no rollback needs the arguments. */
     String writeArguments(List<? extends @Nullable Object> arguments) {
         return rollback == null ? "" : write("arguments", () -> codec.write(arguments, argumentTypes));
     }
@@ -55,9 +55,7 @@ record Definition(
         } catch (RuntimeException unfit) {
             throw new DurableOperationException(
                     DurableOperationException.Reason.NOT_STORABLE,
-                    subject(part)
-                            + "must be readable from JSON by the declared types. Use records or plain values, such as ids. "
-                            + unfit.getMessage(),
+                    subject(part) + "must be readable from JSON as the declared types." + " Use records or plain values, such as ids. " + unfit.getMessage(),
                     unfit);
         }
     }

@@ -10,7 +10,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The durable operations that this instance knows, and the names of the locks under which any may be open. Safe for any thread. */
+/**
+ * The durable operations registered on this instance, and the names of the locks under which an attempt may be open.
+ * Thread-safe.
+ */
 final class Definitions {
 
     private static final int MAXIMUM_WARNINGS = 1_000;
@@ -20,7 +23,7 @@ final class Definitions {
     private final Set<String> lockNames = ConcurrentHashMap.newKeySet();
     private final CompletableFuture<Boolean> firstAdded = new CompletableFuture<>();
 
-    /** @throws IllegalArgumentException if another operation has one of its names */
+    /** @throws IllegalArgumentException if another operation already uses one of its names */
     void add(Definition definition) {
         List<String> names = new ArrayList<>(definition.formerNames());
         names.add(definition.name());
@@ -28,8 +31,7 @@ final class Definitions {
             for (String name : names) {
                 if (byName.containsKey(name)) {
                     throw new IllegalArgumentException(
-                            "The name \"" + name + "\" must belong to one durable operation, as the journal finds"
-                                    + " the rollback by it. Give this operation another name.");
+                            "The name \"" + name + "\" must belong to one durable operation, because the journal uses it to" + " find the rollback. Give this operation a different name.");
                 }
             }
             names.forEach(name -> byName.put(name, definition));
@@ -41,13 +43,13 @@ final class Definitions {
         return firstAdded.minimalCompletionStage();
     }
 
-    /** By its name or a former one; null if it is unknown. */
+    /** Finds a definition by its current or former name. Returns null if it is unknown. */
     @Nullable
     Definition find(String name) {
         return byName.get(name);
     }
 
-    /** True once for the name of an operation that is not durable, and runs within a durable one. */
+    /** Returns true only the first time that a non-durable operation with this name runs within a durable operation. */
     boolean isFirstPlainStep(String name) {
         return plainSteps.size() < MAXIMUM_WARNINGS && plainSteps.add(name);
     }

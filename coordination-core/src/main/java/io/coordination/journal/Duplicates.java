@@ -10,7 +10,10 @@ import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
-/** Commits the intent of a call, unless an earlier call has its id. Then it returns the stored result, waits for it, or refuses the call. */
+/**
+ * Commits the intent of a call unless an earlier call has the same id. In that case, it returns the stored result,
+ * waits for that result, or rejects the call.
+ */
 record Duplicates(InterceptedCall call, Definition definition, RunningAttempt attempt, Parts parts) {
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
@@ -31,7 +34,7 @@ record Duplicates(InterceptedCall call, Definition definition, RunningAttempt at
         }
     }
 
-    /** The id of an annotated operation begins with its name. */
+    /** Finds a step stored under a former name. The id of an annotated operation is prefixed with its name. */
     private @Nullable String stepWithFormerId(Intent intent) {
         String id = intent.operationId();
         boolean hasName = id.startsWith(intent.name() + ":");
@@ -45,7 +48,7 @@ record Duplicates(InterceptedCall call, Definition definition, RunningAttempt at
                 .orElse(null);
     }
 
-    /** Returns the step when it has succeeded; null when it has given up the id. */
+    /** Returns the step once it has succeeded, or null once it has released the id. */
     private @Nullable StoredStep await(String holder, Intent intent) throws InterruptedException {
         Duration pause = FIRST_PAUSE;
         while (true) {
@@ -61,8 +64,7 @@ record Duplicates(InterceptedCall call, Definition definition, RunningAttempt at
             if (answer == StoredAttempt.Answer.OTHER_ARGUMENTS) {
                 throw new DurableOperationException(
                         DurableOperationException.Reason.OTHER_ARGUMENTS,
-                        "The id " + call.id()
-                                + " belongs to a call with other arguments. Repeat the same arguments, or use another id.",
+                        "The id " + call.id() + " belongs to a call with other arguments." + " Pass the same arguments, or use a different id.",
                         null);
             }
             if (answer == StoredAttempt.Answer.RESULT || attempt.hasSucceeded(holder)) {
@@ -72,8 +74,7 @@ record Duplicates(InterceptedCall call, Definition definition, RunningAttempt at
                 if (call.options().whenDuplicate() != WhenDuplicate.JOIN
                         || Intent.attemptOf(holder).equals(attempt.id)) {
                     throw call.duplicate(
-                            "The operation " + call.id() + " was refused: a call with this id is not over yet."
-                                    + " Call it again later, or set whenDuplicate to JOIN.");
+                            "The operation " + call.id() + " was refused: a call with this id is still in progress." + " Retry later, or set whenDuplicate to JOIN.");
                 }
                 parts.context().sleep(pause);
                 pause = Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE));
@@ -81,10 +82,10 @@ record Duplicates(InterceptedCall call, Definition definition, RunningAttempt at
         }
     }
 
-    /** The caller has a turn, for which a recovery in the background may be waiting. */
+    /** Recovers the attempt directly, because background recovery may be waiting for the turn that the caller holds. */
     private boolean isFreedByRecovery(StoredAttempt other) throws InterruptedException {
         if (!other.isOpen()) {
-            // The step of a paused owner, which came after the takeover and has not run
+            // A paused owner inserted this step after the takeover, and its body never ran
             parts.journal()
                     .write(other.steps().stream()
                             .filter(step -> step.progress().state() == Progress.State.NESTED)
@@ -112,10 +113,7 @@ record Duplicates(InterceptedCall call, Definition definition, RunningAttempt at
         } catch (RuntimeException unfit) {
             throw new DurableOperationException(
                     DurableOperationException.Reason.UNREADABLE_RESULT,
-                    "The operation " + call.id()
-                            + " has succeeded earlier, and does not run again. Its stored result must fit "
-                            + definition.resultType().getTypeName()
-                            + ". Keep that type readable for as long as results are retained.",
+                    "The operation " + call.id() + " has already succeeded and does not run again." + " Its stored result must be readable as " + definition.resultType().getTypeName() + ". Keep that type readable for as long as results are retained.",
                     unfit);
         }
     }

@@ -14,7 +14,10 @@ import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** One call of a durable operation: commits its intent before the body, records its end, and lets the rollback run only if the journal allows it. */
+/**
+ * One call of a durable operation. It commits the intent before the body runs, records the end, and lets the rollback
+ * run only if the journal allows it.
+ */
 final class DurableCall implements Journaled {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
@@ -27,10 +30,10 @@ final class DurableCall implements Journaled {
     private final boolean isRoot;
     private @Nullable Intent intent;
 
-    /** The transaction that the body of a nested step has begun, if it has the step's end. */
+    /** The transaction begun by the body of a nested step, if it contains the step's end record. */
     private Journal.@Nullable Transaction ownTransaction;
 
-    /** Whether that transaction has failed, so that its commit may still be under way. */
+    /** Whether that transaction failed, in which case its commit may still be in flight. */
     private boolean mayStillCommit;
 
     private volatile Journal.@Nullable Transaction around;
@@ -87,7 +90,7 @@ final class DurableCall implements Journaled {
             parts.owner().refused.increment();
             throw DurableOperationException.unavailable("The operation " + call.id() + " has not begun", failure);
         }
-        // The next holder of a lost lock may have looked for the intent too early
+        // If the lock was lost, its next holder may have checked for the intent before it was committed
         call.context().lease().ifPresent(Lease::ensureHeld);
         return stored;
     }
@@ -119,7 +122,7 @@ final class DurableCall implements Journaled {
         return transaction == null || !transaction.isRolledBackToSavepoint();
     }
 
-    /** Duplicates need the result, and so does the rollback of a nested step. */
+    /** The result is stored only if duplicate calls or the rollback of a nested step need it. */
     private String toJson(@Nullable Object result) {
         return intent().hasId() || !isRoot && intent().hasRollback() ? definition.writeResult(result) : "";
     }
@@ -150,21 +153,21 @@ final class DurableCall implements Journaled {
         }
         try {
             around = call.isAsync() ? null : parts.journal().transaction();
-            // In a transaction around the step, a crash would lose the result that the rollback needs
+            // Commit separately: in an enclosing transaction, a crash would lose the result that the rollback needs
             if (own == null || own.isOver() && !own.isCommitted()) {
                 End end = parts.journal().end(End.success(intent().id(), toJson(result.value())));
                 if (end == null || !end.isSuccess()) {
                     throw aborted();
                 }
             }
-            // After a pause that is longer than the retention, the abort of the step has been deleted
+            // After a pause longer than the retention period, the step's abort record has been deleted
             attempt().ensureNotAborted();
             attempt().tell(state -> state.ended(intent().id()));
             return result;
         } catch (Error failure) {
             return new Result(result.value(), failure);
         } catch (RuntimeException failure) {
-            // The rollback gets the value
+            // Keep the value for the rollback
             return new Result(
                     result.value(),
                     DurableOperationException.unavailable("The step " + call.id() + " is undone", failure));
@@ -194,8 +197,7 @@ final class DurableCall implements Journaled {
             } catch (RuntimeException failure) {
                 throw new DurableOperationException(
                         DurableOperationException.Reason.JOURNAL_UNAVAILABLE,
-                        "The rollback of " + call.id()
-                                + " waits for the journal. It runs as soon as that confirms that the operation has not succeeded.",
+                        "The rollback of " + call.id() + " waits for the journal. It runs as soon as the journal confirms that the" + " operation has not succeeded.",
                         failure);
             }
             if (!attempt.ask(state -> state.mayUndo(id))) {
@@ -243,7 +245,7 @@ final class DurableCall implements Journaled {
         try {
             return intent().hasRollback() ? definition.writeResult(result) : "";
         } catch (DurableOperationException unfit) {
-            log.debug("A later rollback of {} will not get the result", call.id(), unfit);
+            log.debug("A later rollback of {} will not receive the result", call.id(), unfit);
             return "";
         }
     }
@@ -252,7 +254,7 @@ final class DurableCall implements Journaled {
         try {
             parts.journal().write(List.of(new Change(intent(), Change.Kind.UNDONE)));
         } catch (RuntimeException failure) {
-            log.debug("The journal does not know that {} is undone, so its rollback may run again", call.id(), failure);
+            log.debug("Failed to record in the journal that {} was undone, so its rollback may run again", call.id(), failure);
         }
     }
 

@@ -12,7 +12,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A registered kind of durable operation. It turns an argument and a body into an {@link Operation}, which any executor runs. Safe for any thread.
+ * A registered durable operation. It turns an argument and a body into an {@link Operation}, which can run on any
+ * executor. Thread-safe.
  *
  * <pre>{@code
  * Receipt receipt = operations.execute(charge.of(order, context -> payments.charge(order)).withId(order.id()));
@@ -30,19 +31,19 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
         this.parts = parts;
     }
 
-    /** As {@link #of(Object, Operation)}, for a body that is done when it returns. */
+    /** Like {@link #of(Object, Operation)}, for a body that completes when it returns. */
     public Operation<R> of(A argument, OperationBody<R> body) {
         return of(argument, Operation.of(definition.name(), body));
     }
 
-    /** As {@link #of(Object, Operation)}, for a body that is done when its stage completes. */
+    /** Like {@link #of(Object, Operation)}, for a body that completes with the stage it returns. */
     public Operation<R> ofAsync(A argument, AsyncOperationBody<R> body) {
         return of(argument, Operation.ofAsync(definition.name(), body));
     }
 
     /**
-     * Makes an operation durable, and gives it the registered rollback. The argument is converted now, so the body may change it. Id, key, locks and
-     * options may be set before or afterwards.
+     * Makes an operation durable and attaches the registered rollback. The argument is serialized immediately, so the
+     * body may modify it. The id, key, locks and options may be set before or after this call.
      *
      * @throws DurableOperationException if the argument cannot be stored
      */
@@ -56,7 +57,8 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
             parts.owner().refused.increment();
             throw unfit;
         }
-        // With a rollback, the executor keeps the lease and tells the journal if the step does not count
+        // Always attach a rollback, so that the executor keeps the lease and notifies the journal if the step is
+        // discarded
         return operation.withInterceptor(new Calls(stored, parts)).withRollback(context -> {
             if (rollback != null) {
                 rollback.undo(arguments, context);
@@ -85,7 +87,10 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
             return arguments.definition().rollback() != null;
         }
 
-        /** The rollback needs the locks of a dead owner. With the default lease they would outlast its lease in the journal. */
+        /**
+         * Shortens the default lease. Recovery needs the locks of a dead owner, which would otherwise outlast that
+         * owner's lease in the journal.
+         */
         @Override
         public LockOptions lockOptions(LockOptions given) {
             Duration lease = parts.context().settings().lease();

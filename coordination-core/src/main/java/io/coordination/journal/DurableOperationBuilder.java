@@ -8,10 +8,10 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Describes a kind of durable operation. Not safe for several threads. */
+/** Builds the definition of a durable operation. Not thread-safe. */
 public final class DurableOperationBuilder<A extends @Nullable Object, R extends @Nullable Object> {
 
-    /** Converts between the argument of the application and the stored values. */
+    /** Converts between the application's argument and the stored values. */
     record Arguments<A extends @Nullable Object>(
             List<Type> types,
             Function<A, List<@Nullable Object>> toValues,
@@ -36,30 +36,34 @@ public final class DurableOperationBuilder<A extends @Nullable Object, R extends
         return Operation.of(name, context -> name).name();
     }
 
-    /** Undoes the operation. Without one, only the operations within it are undone. */
+    /** Sets the rollback that undoes the operation. Without a rollback, only its nested operations are undone. */
     public DurableOperationBuilder<A, R> rollback(DurableRollback<A> value) {
         Objects.requireNonNull(value, "rollback");
         rollback = (values, context) -> value.undo(arguments.fromValues().apply(values), context);
         return this;
     }
 
-    /** The names under which earlier versions of the application have stored this operation. */
+    /** Sets the names under which earlier versions of the application stored this operation. */
     public DurableOperationBuilder<A, R> formerNames(String... names) {
         formerNames =
                 Arrays.stream(names).map(DurableOperationBuilder::requireName).toList();
         return this;
     }
 
-    /** The names of the locks under which it runs. An instance learns of others from the journal, up to a tenth of the lease later. */
+    /**
+     * Sets the names of the locks under which the operation runs. An instance discovers any other lock names from the
+     * journal, with a delay of up to a tenth of the lease.
+     */
     public DurableOperationBuilder<A, R> lockNames(String... names) {
         lockNames = List.of(names);
         return this;
     }
 
     /**
-     * Lets this instance run and recover the operation. Call it once, while the application starts.
+     * Registers the operation, so that this instance can run and recover it. Call this once, during application
+     * startup.
      *
-     * @throws IllegalArgumentException if a name is taken, or a type cannot be read from JSON
+     * @throws IllegalArgumentException if a name is already in use, or a type cannot be read from JSON
      * @throws IllegalStateException if the application has no journal
      */
     public DurableOperation<A, R> register() {

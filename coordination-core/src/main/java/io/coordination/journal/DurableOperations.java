@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Operations that are undone even if their process dies. Each is written to a journal before its body runs. It then succeeds, or its rollback runs at
+ * Operations that are undone even if their process dies. Each is written to a journal before its body runs. It then
+ * succeeds, or its rollback runs at
  * least once on some instance, or it is reported as {@linkplain #stuck stuck}.
  *
  * <pre>{@code
@@ -24,7 +25,7 @@ import org.slf4j.Logger;
  *         .register();
  * }</pre>
  *
- * <p>It uses neither threads nor the database until an operation is registered. Threads: any.
+ * <p>No threads or database connections are used until an operation is registered. Thread-safe.
  */
 public final class DurableOperations implements AutoCloseable {
 
@@ -43,7 +44,10 @@ public final class DurableOperations implements AutoCloseable {
         guard = new LockGuard(parts, takeover);
     }
 
-    /** Begins to describe an operation with one argument. The result type is {@code Void.class} if no result needs to be stored. */
+    /**
+     * Starts defining an operation with one argument. Use {@code Void.class} as the result type if no result needs to
+     * be stored.
+     */
     public <A, R> DurableOperationBuilder<A, R> define(String name, Class<A> argumentType, Class<R> resultType) {
         @SuppressWarnings("unchecked") // the codec reads the declared type
         var arguments = new DurableOperationBuilder.Arguments<A>(
@@ -51,7 +55,7 @@ public final class DurableOperations implements AutoCloseable {
         return new DurableOperationBuilder<>(name, arguments, resultType, parts);
     }
 
-    /** As {@link #define(String, Class, Class)}, for several arguments or generic types. */
+    /** Like {@link #define(String, Class, Class)}, for multiple arguments or generic types. */
     public <R extends @Nullable Object> DurableOperationBuilder<List<@Nullable Object>, R> define(
             String name, List<Type> argumentTypes, Type resultType) {
         var arguments = new DurableOperationBuilder.Arguments<List<@Nullable Object>>(
@@ -60,11 +64,12 @@ public final class DurableOperations implements AutoCloseable {
     }
 
     /**
-     * Writes the success of the running operation in the calling thread's transaction, so that both are committed together. Call it last in a
-     * transaction that a synchronous body has begun, and return the same result. Annotated methods do that themselves. It does nothing outside of a
-     * durable operation, or in a transaction that was begun around the operation, which gets the success when the body returns.
+     * Writes the success of the running operation in the calling thread's transaction, so that both are committed
+     * together. Call this last in a transaction begun by a synchronous body, and return the same result from the body.
+     * Annotated methods do this automatically. It has no effect outside a durable operation, or in a transaction that
+     * encloses the operation, where the success is written when the body returns.
      *
-     * @throws DurableOperationException if an instance has taken the operation over; the transaction cannot commit then
+     * @throws DurableOperationException if an instance has taken over the operation; the transaction then cannot commit
      */
     public void succeedWithTransaction(@Nullable Object result) {
         InterceptedCall call = currentBody();
@@ -80,10 +85,10 @@ public final class DurableOperations implements AutoCloseable {
     }
 
     /**
-     * Checks the operation whose body the calling thread runs. The starter does that before each commit. It asks the journal only if this process
-     * may have been taken for dead.
+     * Verifies that the operation running on the calling thread has not been taken over. The starter does this before
+     * each commit. The journal is queried only if this process may have been considered dead.
      *
-     * @throws DurableOperationException if an instance has taken the operation over
+     * @throws DurableOperationException if an instance has taken over the operation
      */
     public void ensureNotAborted() {
         InterceptedCall call = currentBody();
@@ -109,7 +114,7 @@ public final class DurableOperations implements AutoCloseable {
         return parts.definitions().firstAdded();
     }
 
-    /** {@return the numbers for meters} Does not block. */
+    /** {@return the counts reported by meters} Does not block. */
     public JournalStatus status() {
         boolean isCurrent = parts.recovery().isSurveyCurrent();
         Journal.Survey survey = parts.recovery().lastSurvey();
@@ -124,7 +129,10 @@ public final class DurableOperations implements AutoCloseable {
                 owner.refused.sum());
     }
 
-    /** {@return the stuck operations of all instances, the oldest first} It asks the database, as the next two methods do. */
+    /**
+     * {@return the stuck operations of all instances, oldest first} Like {@link #retry} and {@link #resolve}, this
+     * method queries the database.
+     */
     public List<StuckOperation> stuck(int maximum) {
         return !isInUse()
                 ? List.of()
@@ -135,7 +143,10 @@ public final class DurableOperations implements AutoCloseable {
                         .toList();
     }
 
-    /** Makes the next try to undo a stuck operation due. Returns false if there is no such operation, or it has just changed. */
+    /**
+     * Schedules an immediate retry of a stuck operation's rollback. Returns false if there is no such operation or it
+     * was changed concurrently.
+     */
     public boolean retry(String id) {
         StoredAttempt stuck = findStuck(id);
         if (stuck == null) {
@@ -148,8 +159,9 @@ public final class DurableOperations implements AutoCloseable {
     }
 
     /**
-     * Closes a stuck operation without its rollbacks, after an operator has undone the work. Its id and its locks are free again. Returns false if
-     * there is no such operation, or if its owner's transaction may still commit.
+     * Closes a stuck operation without running its rollbacks, after an operator has undone the work manually. This
+     * releases its id and its locks. Returns false if there is no such operation or its owner's transaction may still
+     * commit.
      */
     public boolean resolve(String id) {
         StoredAttempt stuck = findStuck(id);
@@ -177,17 +189,17 @@ public final class DurableOperations implements AutoCloseable {
         return guard;
     }
 
-    /** Begins to recover the operations of other processes. Call it when the rollbacks can run. */
+    /** Starts recovering the operations of other processes. Call this once the rollbacks are able to run. */
     public void startRecovery() {
         parts.recovery().start();
     }
 
-    /** Begins no more recoveries. Running ones are operations of the executor. */
+    /** Stops starting new recoveries. Recoveries in progress continue as operations of the executor. */
     public void stopRecovery() {
         parts.recovery().stop();
     }
 
-    /** Closes the rows of operations that have succeeded. Without it, another instance does that. */
+    /** Closes the rows of operations that have succeeded. If this is not called, another instance closes them. */
     public CompletableFuture<?> flush() {
         return parts.closings().flush();
     }

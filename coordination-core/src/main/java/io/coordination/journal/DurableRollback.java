@@ -4,12 +4,12 @@ import io.coordination.operation.RollbackContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Undoes a durable operation, on any instance. It may run several times, and although the body has done nothing. After a crash it has the arguments
- * from the journal, and no context of the caller.
+ * Undoes a durable operation, on any instance. It may run more than once, and even if the body had no effect. After a
+ * crash, it receives the arguments from the journal but none of the caller's context.
  */
 @FunctionalInterface
 public interface DurableRollback<A extends @Nullable Object> {
 
-    /** If it throws, it is tried again later. */
+    /** Undoes the operation. If this method throws an exception, it is retried later. */
     void undo(A argument, RollbackContext context) throws Exception;
 }

@@ -3,11 +3,12 @@ package io.coordination.journal;
 import java.util.Set;
 
 /**
- * The end of a step. Each step has at most one, and the first one that is committed stays. The end of the root is the verdict on the attempt.
+ * The end record of a step. Each step has at most one, and the first to be committed wins. The end of the root is the
+ * verdict on the attempt.
  *
- * @param isSuccess false if the step was aborted, so that it can no longer succeed
- * @param result JSON; empty if there is none, or nothing needs it
- * @param excluded in a verdict of success, the ids of the steps that must be undone nevertheless
+ * @param isSuccess false if the step was aborted and can no longer succeed
+ * @param result the result as JSON; empty if there is none or it is not needed
+ * @param excluded for a success verdict, the ids of the steps that must still be undone
  */
 public record End(String stepId, boolean isSuccess, String result, Set<String> excluded) {
 
@@ -19,7 +20,7 @@ public record End(String stepId, boolean isSuccess, String result, Set<String> e
         return new End(stepId, false, result, Set.of());
     }
 
-    /** Whether this verdict lets a step stand. */
+    /** Whether this verdict keeps the given step. */
     boolean keeps(String step) {
         return isSuccess && !excluded.contains(step);
     }

@@ -5,16 +5,17 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The record that the body of a step may have begun. An attempt is one run of an outermost operation. Its first step, the root, is that operation,
- * and the durable operations within it follow.
+ * A record stating that the body of a step may have begun. An attempt is one run of an outermost operation. Its first
+ * step, the root, is that operation, followed by the durable operations nested in it.
  *
- * @param id the id of the attempt, and the position of the step in six digits
- * @param attemptId for the body and the rollback; the first id of a step whose rollback is repeated in a later attempt
- * @param hasId whether no other step may have this name and operation id
- * @param key empty if it has none
- * @param locks under which the step runs; its own come first
- * @param arguments JSON; empty if no rollback needs them
- * @param fingerprint of the arguments; empty without an id
+ * @param id the attempt id followed by the six-digit position of the step
+ * @param attemptId the id exposed to the body and the rollback; for a step whose rollback is repeated in a later
+ *     attempt, its original id
+ * @param hasId whether the name and operation id must be unique among all steps
+ * @param key the operation key; empty if there is none
+ * @param locks the locks under which the step runs, its own first
+ * @param arguments the arguments as JSON; empty if no rollback needs them
+ * @param fingerprint the fingerprint of the arguments; empty if the step has no id
  */
 public record Intent(
         String id,
@@ -48,7 +49,7 @@ public record Intent(
         return id.endsWith("000000");
     }
 
-    /** A copy in another attempt. */
+    /** Returns a copy for use in another attempt. */
     Intent copy(String newId, boolean takesId, boolean needsRollback) {
         return new Intent(
                 newId,

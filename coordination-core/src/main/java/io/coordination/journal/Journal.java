@@ -10,101 +10,123 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The port to the journal of durable operations, which all instances share. It stores rows, and has no rules beyond two unique keys: one end for each
- * step, and one step for each name and operation id.
+ * The storage interface for the journal of durable operations, which all instances share. It stores rows and enforces
+ * only two unique keys: one end per step, and one step per name and operation id.
  *
- * <p>Threads: any. Blocking: each call waits for the database, for a limited time, and ignores interrupts. Concurrent calls may share a commit.
- * Failure: a call throws a {@link RuntimeException} if it has no answer. Its write may then be committed nevertheless, even later. Duplicates: each
- * write may be repeated. Order: a call sees all writes that were confirmed before it began. Time: only the database's clock is used.
+ * <p>Implementations are thread-safe. Each call blocks on the database for a limited time and ignores interrupts.
+ * Concurrent calls may share a commit. A call that gets no response throws a {@link RuntimeException}, but its write
+ * may still be committed, even later. Every write is safe to repeat. A call sees all writes that were confirmed before
+ * it began. Only the database clock is used.
  */
 public interface Journal {
 
-    /** The transaction that a thread of the application had when this object was made. Only that thread may write in it. */
+    /**
+     * The transaction that was active on an application thread when this object was created. Only that thread may write
+     * to it.
+     */
     interface Transaction {
 
-        /** {@return whether it can write to the database of the journal} */
+        /** {@return whether this transaction can write to the journal's database} */
         boolean canWrite();
 
-        /** Inserts an end in this transaction. Returns false if the step has one. */
+        /** Inserts an end in this transaction. Returns false if the step already has one. */
         boolean end(End end);
 
         /**
-         * Sends an end together with the commit, if this transaction allows that. The commit fails if the step has one.
+         * Sends an end together with the commit, if this transaction supports that. The commit fails if the step
+         * already has an end.
          *
-         * @param sent learns how the commit went, unless the transaction is rolled back before
+         * @param sent receives the result of the commit, unless the transaction is rolled back first
          * @return false if {@link #end} must be used instead
          */
         default boolean endWithCommit(End end, Consumer<Commit> sent) {
             return false;
         }
 
-        /** The answers to an end with a commit. */
+        /** The possible results of sending an end together with a commit. */
         enum Commit {
             CONFIRMED,
             REFUSED,
-            /** Both may still arrive. */
+            /** No response was received, so the end and the commit may still take effect. */
             UNANSWERED
         }
 
-        /** Runs a check before the commit. If that throws, the transaction is rolled back. */
+        /**
+         * Registers a check to run before the commit. If the check throws an exception, the transaction is rolled back.
+         */
         void beforeCommit(Runnable check);
 
         boolean isOver();
 
-        /** {@return whether the work so far is known to be committed} False does not mean that it is not. */
+        /**
+         * {@return whether the work so far is known to be committed} A result of false does not prove that it was not
+         * committed.
+         */
         boolean isCommitted();
 
-        /** {@return whether the work so far was lost with a savepoint} */
+        /** {@return whether the work so far was rolled back to a savepoint} */
         boolean isRolledBackToSavepoint();
     }
 
     /**
-     * The open attempts of all instances.
+     * A summary of the open attempts of all instances.
      *
-     * @param lockNames of their locks
-     * @param stuck how many have a problem, including the unknown ones
+     * @param lockNames the names of their locks
+     * @param stuck the number of attempts with a problem, including unknown attempts
      */
     record Survey(Set<String> lockNames, long open, long stuck, long unknown) {}
 
     /** Extends or creates the lease of an owner. */
     void renew(String owner, Duration lease);
 
-    /** Commits an intent with its locks. Returns the id of the step that has its operation id: its own, unless it is a duplicate and was not written. */
+    /**
+     * Commits an intent with its locks. Returns the id of the step that owns the operation id. This is the intent's own
+     * id, unless the intent is a duplicate and was not written.
+     */
     String begin(Intent intent, String owner);
 
-    /** {@return the id of the step that has an operation id; null if it is free} */
+    /** {@return the id of the step that owns the operation id, or null if the operation id is unused} */
     @Nullable
     String stepWithId(String name, String operationId);
 
-    /** Commits an end, unless the step has one. Returns the one that it has; null if an open transaction has inserted one. */
+    /**
+     * Commits an end unless the step already has one. Returns the step's effective end, or null if an open transaction
+     * has inserted one.
+     */
     @Nullable
     End end(End end);
 
-    /** {@return whether an open transaction has inserted an end for this step} It waits briefly for that transaction. */
+    /** {@return whether an open transaction has inserted an end for this step} Waits briefly for that transaction. */
     boolean isEnding(String stepId);
 
-    /** {@return the transaction of the calling thread, on any database; null if it has none} */
+    /** {@return the calling thread's transaction on any database, or null if there is none} */
     @Nullable
     Transaction transaction();
 
-    /** {@return a step with its end, as they were at one moment; null if it does not exist} */
+    /** {@return a consistent snapshot of a step and its end, or null if the step does not exist} */
     @Nullable
     StoredStep step(String stepId);
 
-    /** {@return the steps of an attempt in their order, as they were at one moment} */
+    /** {@return a consistent snapshot of the steps of an attempt, in order} */
     List<StoredStep> steps(String attempt);
 
-    /** Replaces the progress of a root, if its state, owner and tries are as expected. Returns whether they were. */
+    /**
+     * Replaces the progress of a root if its state, owner and tries are as expected. Returns whether it was replaced.
+     */
     boolean replace(String rootId, Progress expected, Progress next);
 
-    /** Applies changes in one transaction. A crash of the database may lose it. */
+    /** Applies the changes in one transaction, which may be lost if the database crashes. */
     void write(List<Change> changes);
 
-    /** {@return the open attempts with a step under one of these locks, the latest of each owner first} Those that have succeeded with all their steps are left out. */
+    /**
+     * {@return the open attempts with a step under any of these locks, each owner's latest first} Attempts that
+     * succeeded with all their steps are omitted.
+     */
     List<String> attemptsUnder(Collection<Resource> locks);
 
     /**
-     * {@return the owners of due roots, by the ids of the roots in their order} Those of living owners are left out, except of the given one.
+     * {@return the owners of the due roots, keyed and ordered by root id} Roots of live owners other than the given
+     * owner are omitted.
      *
      * @param after the last id of the previous page, or empty
      */
@@ -112,9 +134,12 @@ public interface Journal {
 
     Survey survey();
 
-    /** {@return the ids of the open roots that have a problem, the oldest first} */
+    /** {@return the ids of the open roots that have a problem, oldest first} */
     List<String> stuck(int maximum);
 
-    /** Deletes some closed steps whose retention is over, and leases that ended long ago. Returns whether more may be left. */
+    /**
+     * Deletes a batch of closed steps whose retention period has expired, and leases that expired long ago. Returns
+     * whether more may remain.
+     */
     boolean cleanUp();
 }

@@ -14,13 +14,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The parts of an instance that durable operations use. The suppliers are first asked when an operation is registered or run, and must remember their
- * results.
+ * The collaborators that durable operations use. The suppliers are first called when an operation is registered or run,
+ * and must cache their results.
  *
- * @param journal may throw to refuse the registration, as may the codec
+ * @param journal supplies the journal; like the codec supplier, it may throw an exception to reject the registration
  * @param executor runs recoveries
- * @param observers learn of the rollbacks of recoveries
- * @param workers needs a thread for each task
+ * @param observers notified of the rollbacks performed by recovery
+ * @param workers must provide a thread for each task
  */
 public record JournalContext(
         JournalSettings settings,
@@ -37,7 +37,7 @@ public record JournalContext(
         return new SerialTask(name, task, workers, time, scheduler);
     }
 
-    /** Runs a task on a worker after some time. */
+    /** Runs a task on a worker after the given delay. */
     Scheduler.Scheduled after(Duration pause, Runnable task) {
         return scheduler.at(time.nanos() + pause.toNanos(), () -> workers.execute(task));
     }

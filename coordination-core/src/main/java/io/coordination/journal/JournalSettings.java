@@ -5,11 +5,11 @@ import java.time.Duration;
 /**
  * The settings of durable operations.
  *
- * @param lease how long after its last renewal a process counts as dead; 100 ms to 1 hour
+ * @param lease how long after its last renewal a process is considered dead; 100 ms to 1 hour
  * @param retention how long the result of an operation with an id is kept; at most 10 years
- * @param maximumSize of the arguments and of the result, in characters of JSON; at most 1 MB
- * @param recoveryConcurrency how many attempts an instance recovers at a time
- * @param retryBackoff the pause after a failed try to undo an attempt, doubled for each further one
+ * @param maximumSize the maximum size of the arguments and of the result, in JSON characters; at most 1 MB
+ * @param recoveryConcurrency how many attempts an instance recovers concurrently
+ * @param retryBackoff the delay after a failed try to undo an attempt, doubled after each further failure
  */
 public record JournalSettings(
         Duration lease,
@@ -42,7 +42,7 @@ public record JournalSettings(
         return lease.dividedBy(10);
     }
 
-    /** The pause after so many tries. */
+    /** Returns the delay after the given number of tries. */
     Duration backoff(int tries) {
         Duration pause = retryBackoff.multipliedBy(1L << Math.min(Math.max(0, tries - 1), MAXIMUM_DOUBLINGS));
         return pause.compareTo(maximumRetryBackoff) < 0 ? pause : maximumRetryBackoff;

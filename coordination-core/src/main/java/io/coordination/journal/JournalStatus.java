@@ -1,14 +1,17 @@
 package io.coordination.journal;
 
 /**
- * Numbers of durable operations. Open, stuck and unknown ones are of all instances, as of this instance's last poll. The others count in this process.
+ * Counts of durable operations. The open, stuck and unknown counts cover all instances, as of this instance's last
+ * poll. The other counts cover only this process.
  *
- * @param isCurrent false until the database has answered a poll, and when it has answered none for 2 minutes, or for the lease if that is longer
- * @param open running, or waiting for their rollback
- * @param stuck including the unknown ones
- * @param recovered undone from the journal
- * @param storedResults calls that got the result of an earlier one
- * @param refused calls and lock acquisitions that got a {@link DurableOperationException} before their work began
+ * @param isCurrent false until a poll has succeeded, and whenever no poll has succeeded for 2 minutes or for the lease
+ *     duration, whichever is longer
+ * @param open operations that are running or waiting for their rollback
+ * @param stuck stuck operations, including unknown operations
+ * @param recovered operations undone from the journal
+ * @param storedResults calls that received the stored result of an earlier call
+ * @param refused calls and lock acquisitions that failed with a {@link DurableOperationException} before their work
+ *     began
  */
 public record JournalStatus(
         boolean isCurrent, long open, long stuck, long unknown, long recovered, long storedResults, long refused) {}

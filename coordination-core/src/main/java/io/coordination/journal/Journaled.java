@@ -8,6 +8,6 @@ interface Journaled extends OperationInterceptor {
 
     RunningAttempt attempt();
 
-    /** Writes the success of the step in the transaction that its body has begun. */
+    /** Writes the success of the step in the transaction begun by its body. */
     void succeedIn(Journal.Transaction transaction, @Nullable Object result);
 }

@@ -7,8 +7,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Has steps undone once more that ran on after their attempt was taken over. It writes them as a new attempt, which takes their operation ids again. If
- * a later call has one, a rollback that does not go by the attempt id would undo that call, and is left out.
+ * Schedules another rollback for steps that kept running after their attempt was taken over. The steps are written as a
+ * new attempt, which claims their operation ids again. If a later call already owns an id, a rollback that does not use
+ * the attempt id would undo that call, so it is skipped.
  */
 record LateSteps(JournalContext context, Owner owner) {
 
@@ -19,7 +20,7 @@ record LateSteps(JournalContext context, Owner owner) {
         boolean needsIds = steps.stream().anyMatch(step -> step.intent().hasId())
                 && steps.stream().anyMatch(step -> step.needsRollback() && !step.usesAttemptId());
         if (needsIds && context.read(late.id).isOpen()) {
-            // It still has the ids
+            // The original attempt still owns the operation ids
             return false;
         }
         String attempt = owner.newAttempt();
@@ -33,14 +34,14 @@ record LateSteps(JournalContext context, Owner owner) {
                 return false;
             }
             owner.release(rootId, aborts, "");
-            log.info("The operation {} ran on after it was taken over, and is undone once more.", late.operationId());
+            log.info("The operation {} kept running after it was taken over, and will be undone again.", late.operationId());
             return true;
         } finally {
             owner.leave(attempt);
         }
     }
 
-    /** Returns the results of the copies; null if an earlier copy still has an id. */
+    /** Returns the results of the copies, or null if an earlier copy still owns an id. */
     private @Nullable List<End> copy(List<Attempt.Late> steps, String attempt, boolean needsIds) {
         Journal journal = context.journal().get();
         List<End> aborts = new ArrayList<>();
@@ -78,8 +79,7 @@ record LateSteps(JournalContext context, Owner owner) {
 
     private static void warnOfLateEffect(Intent step) {
         log.warn(
-                "The operation {} ran on after it was undone, and was called again since. Its rollback does not run again, as it would"
-                        + " undo the later call. Check for a late effect, and pass OperationContext.attemptId() to remote systems.",
+                "The operation {} kept running after it was undone, and has since been called again." + " Its rollback does not run again, because it would undo the later call." + " Check for a late effect, and pass OperationContext.attemptId() to remote systems.",
                 step.operationId());
     }
 }

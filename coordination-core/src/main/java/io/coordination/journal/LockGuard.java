@@ -21,7 +21,7 @@ record LockGuard(Parts parts, Takeover takeover) implements LeaseGuard {
 
     @Override
     public boolean guards(String name) {
-        // In this order, as the first survey may add the name meanwhile
+        // Keep this order, because the first survey may add the name concurrently
         return (parts.recovery().awaitsFirstSurvey() || parts.definitions().hasLockName(name))
                 && !takeover.isAcquiring();
     }
@@ -60,7 +60,7 @@ record LockGuard(Parts parts, Takeover takeover) implements LeaseGuard {
             } catch (Exception | Error failure) {
                 RuntimeException cause =
                         failure instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(failure);
-                refuse(result, DurableOperationException.unavailable(lock + " was given back", cause));
+                refuse(result, DurableOperationException.unavailable(lock + " was released", cause));
             } finally {
                 timeout.cancel();
             }
@@ -75,7 +75,7 @@ record LockGuard(Parts parts, Takeover takeover) implements LeaseGuard {
                 .isEmpty()) {
             return null;
         }
-        // The caller may stop waiting, and the rollback must keep the locks
+        // Reenter the leases, because the caller may stop waiting while the rollback still needs the locks
         Map<Resource, Lease> held = new LinkedHashMap<>();
         try {
             leases.forEach(lease -> held.put(lease.resource(), lease.reenter()));
@@ -85,7 +85,10 @@ record LockGuard(Parts parts, Takeover takeover) implements LeaseGuard {
         }
     }
 
-    /** An operation that has lost its lease acquires a new one for its rollback. */
+    /**
+     * Returns the caller's own attempt, because an operation that has lost its lease acquires a new lease for its
+     * rollback.
+     */
     private static Set<String> attemptOf(@Nullable OperationContext caller) {
         InterceptedCall call = InterceptedCall.of(caller);
         return call != null && call.outermost().interceptor() instanceof Journaled journaled

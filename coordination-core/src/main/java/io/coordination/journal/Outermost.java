@@ -11,7 +11,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Writes the verdict when the outermost operation ends. That operation need not be durable itself: it is the root of the durable ones within it. */
+/**
+ * Writes the verdict when the outermost operation ends. That operation need not be durable itself; it serves as the
+ * root of the durable operations nested in it.
+ */
 final class Outermost implements Journaled {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
@@ -23,15 +26,15 @@ final class Outermost implements Journaled {
     private final RunningAttempt attempt;
     private final ReentrantLock beginning = new ReentrantLock();
 
-    /** The transaction that the body has begun, if it has the verdict. */
+    /** The transaction begun by the body, if it contains the verdict. */
     private Journal.@Nullable Transaction ownTransaction;
 
     private @Nullable Object committedValue;
 
-    /** The verdict to write when a transaction that cannot have it has been committed. */
+    /** The verdict to write after the commit of a transaction that cannot contain it. */
     private @Nullable End postponed;
 
-    /** @param toJson returns an empty text if the result is not stored */
+    /** @param toJson returns an empty string if the result is not stored */
     Outermost(InterceptedCall call, Function<@Nullable Object, String> toJson, Parts parts) {
         this.call = call;
         this.toJson = toJson;
@@ -44,7 +47,7 @@ final class Outermost implements Journaled {
         return attempt;
     }
 
-    /** Commits a root without a rollback, unless the attempt has one. */
+    /** Commits a root without a rollback, unless the attempt already has a root. */
     void beginAsPlainRoot() {
         beginning.lock();
         try {
@@ -112,7 +115,7 @@ final class Outermost implements Journaled {
     private Result succeed(Result result) {
         Journal.Transaction around = call.isAsync() ? null : parts.journal().transaction();
         if (around != null) {
-            // The caller may catch our exception
+            // Check again before the commit, because the caller may catch our exception
             around.beforeCommit(attempt::ensureNotAborted);
         }
         if (result.failure() != null || call.context().isCancelled()) {
@@ -133,7 +136,7 @@ final class Outermost implements Journaled {
         return result;
     }
 
-    /** Keeps trying while the operation has time, so that it survives a short outage. */
+    /** Retries until the operation's deadline, so that the operation survives a short outage. */
     private void succeedAlone(End success) {
         Duration limit =
                 call.context().remaining().orElse(parts.context().settings().lease());
@@ -164,7 +167,7 @@ final class Outermost implements Journaled {
         }
     }
 
-    /** The verdict counts, whatever the commit has returned or thrown. */
+    /** The verdict in the journal decides the result, regardless of what the commit returned or threw. */
     private Result afterOwnTransaction(Result result) {
         try {
             attempt.learnVerdict();
@@ -177,7 +180,7 @@ final class Outermost implements Journaled {
                 return result;
             }
             log.warn(
-                    "The operation {} has succeeded, as its transaction was committed before this failure",
+                    "The operation {} has succeeded, because its transaction was committed before this" + " failure",
                     call.id(),
                     result.failure());
             return new Result(committedValue, null);
@@ -188,8 +191,7 @@ final class Outermost implements Journaled {
         if (result.failure() == null) {
             throw new DurableOperationException(
                     DurableOperationException.Reason.ABORTED,
-                    "The operation " + call.id()
-                            + " is undone, as its transaction was rolled back. Throw an exception to tell the caller why.",
+                    "The operation " + call.id() + " is undone because its transaction was rolled back." + " Throw an exception to report the reason to the caller.",
                     null);
         }
         return result;

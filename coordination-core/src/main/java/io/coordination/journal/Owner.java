@@ -19,7 +19,10 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
-/** This process as the owner of attempts: its lease, and the attempts that it runs or undoes now. Safe for any thread. */
+/**
+ * This process in its role as the owner of attempts. Tracks its lease and the attempts that it is currently running or
+ * undoing. Thread-safe.
+ */
 final class Owner {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
@@ -31,7 +34,9 @@ final class Owner {
     final LongAdder storedResults = new LongAdder();
     final LongAdder refused = new LongAdder();
 
-    /** For each thread that waits for a guarded lock within a transaction, the action that refuses it. */
+    /**
+     * One callback for each thread that waits for a guarded lock inside a transaction. Calling it rejects that waiter.
+     */
     final Set<Consumer<String>> waitersInTransactions = ConcurrentHashMap.newKeySet();
 
     private final JournalContext context;
@@ -75,7 +80,10 @@ final class Owner {
         }
     }
 
-    /** Renews the lease if it has ended, as others would take new work over at once. Returns a mark for {@link #isUnbroken}. */
+    /**
+     * Renews the lease if it has expired, because other instances would otherwise take over new work immediately.
+     * Returns a marker for {@link #isUnbroken}.
+     */
     long holdLease() {
         Moment now = context.time().now();
         synchronized (lease) {
@@ -97,7 +105,7 @@ final class Owner {
         }
     }
 
-    /** Whether this process may take over an attempt, unless its owner is another one that lives. */
+    /** Whether this process may take over an attempt, provided that no other live process owns it. */
     boolean mayTakeOver(String attempt, String owner) {
         Moment now = context.time().now();
         synchronized (lease) {
@@ -105,14 +113,14 @@ final class Owner {
         }
     }
 
-    /** Whether no process works on an open attempt. */
+    /** Whether no process is working on the given open attempt. */
     boolean isOrphan(StoredAttempt attempt) {
         StoredStep root = attempt.root();
         String owner = root.progress().owner();
         return (!root.isOwnerAlive() || owner.equals(id)) && mayTakeOver(Intent.attemptOf(root.id()), owner);
     }
 
-    /** Returns the id of a new attempt, at which this process works until {@link #leave}. */
+    /** Returns the id of a new attempt, which is active in this process until {@link #leave} is called. */
     String newAttempt() {
         String attempt = id + HexFormat.of().toHexDigits(attempts.incrementAndGet(), 12);
         boolean unused = enter(attempt);
@@ -123,7 +131,7 @@ final class Owner {
         return attempts.get();
     }
 
-    /** Returns false if this process works on the attempt already. */
+    /** Returns false if this process is already working on the attempt. */
     boolean enter(String attempt) {
         return atWork.putIfAbsent(attempt, new CompletableFuture<>()) == null;
     }
@@ -140,17 +148,20 @@ final class Owner {
         return new Progress(Progress.State.OPEN, id, 0, 0, "", Duration.ZERO);
     }
 
-    /** Marks an attempt as stuck whose rollback still runs in this process. */
+    /** Marks an attempt as stuck while its rollback is still running in this process. */
     void reportHanging(String rootId, Progress own, String problem) {
-        log.warn("{} Its operation is stuck until it ends.", problem);
+        log.warn("{} Its operation is stuck until the rollback ends.", problem);
         try {
             boolean unused = context.journal().get().replace(rootId, own, own.delayed(problem, Duration.ZERO));
         } catch (RuntimeException failure) {
-            log.debug("The journal does not know of the hanging rollback", failure);
+            log.debug("Failed to record the hanging rollback in the journal", failure);
         }
     }
 
-    /** Leaves an attempt to recovery. If the replacement fails, an instance has taken it over after the end of its body. */
+    /**
+     * Hands an attempt over to recovery. If replacing the progress fails, an instance has already taken the attempt
+     * over after its body ended.
+     */
     void release(String rootId, List<End> aborts, String problem) {
         Journal journal = context.journal().get();
         aborts.forEach(journal::end);
@@ -161,7 +172,7 @@ final class Owner {
         boolean unused = journal.replace(rootId, running, released);
     }
 
-    /** Waits until this process no longer works on an attempt. Returns false if the time is up first. */
+    /** Waits until this process is no longer working on an attempt. Returns false on timeout. */
     boolean awaitLeft(String attempt, Duration timeout) throws InterruptedException {
         CompletableFuture<Boolean> left = atWork.get(attempt);
         try {

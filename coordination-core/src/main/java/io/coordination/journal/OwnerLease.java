@@ -5,16 +5,17 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lease of this process in the journal, by its own clock. Pure. The lease only says when to look at an attempt; the verdict decides about it.
+ * This process's lease in the journal, measured by the local clock. A pure state machine. The lease only determines
+ * when an attempt is examined; the verdict determines its outcome.
  */
 final class OwnerLease {
 
     private final long length;
 
-    /** When the last confirmed renewal was sent; null before the first. */
+    /** When the last confirmed renewal was sent; null before the first renewal. */
     private @Nullable Moment renewedFrom;
 
-    /** Since when all renewals were confirmed promptly; null after a failure. */
+    /** The time since which all renewals have been confirmed promptly; null after a failure. */
     private @Nullable Moment steadySince;
 
     private long period;
@@ -39,22 +40,22 @@ final class OwnerLease {
         steadySince = null;
     }
 
-    /** A tenth is left for clocks that run at different speeds. */
+    /** Leaves a margin of one tenth of the lease for clock drift. */
     boolean isHeld(Moment now) {
         return wasRenewedWithin(length - length / 10, now);
     }
 
-    /** Rises whenever the lease is renewed after it had ended. */
+    /** Incremented whenever the lease is renewed after it expired. */
     long period() {
         return period;
     }
 
-    /** Whether no instance has had a reason to take this process for dead since that period began. */
+    /** Whether no instance has had a reason to consider this process dead since the given period began. */
     boolean isUnbroken(long since, Moment now) {
         return period == since && isHeld(now);
     }
 
-    /** An outage of the database ends all leases. Other owners get half a lease to renew theirs. */
+    /** A database outage expires all leases, so other owners get half a lease duration to renew theirs. */
     boolean maySuspectOthers(Moment now) {
         return steadySince != null
                 && wasRenewedWithin(length / 2, now)

@@ -1,6 +1,6 @@
 package io.coordination.journal;
 
-/** The parts of this package that calls share. */
+/** The components of this package that all calls share. */
 record Parts(JournalContext context, Owner owner, Definitions definitions, Closings closings, Recovery recovery) {
 
     Journal journal() {

@@ -3,25 +3,25 @@ package io.coordination.journal;
 import java.time.Duration;
 
 /**
- * The part of a root that changes while the attempt is recovered.
+ * The part of a root that changes while the attempt is being recovered.
  *
- * @param owner the process that runs or undoes the attempt; empty if any may take it
- * @param tries how often an instance has begun to undo it
- * @param crashes how many of the last tries have reported no end
- * @param problem why it is stuck; empty if it is not
- * @param dueIn the time until the next try; zero if that is due
+ * @param owner the process that is running or undoing the attempt; empty if any process may claim it
+ * @param tries how many times an instance has begun to undo the attempt
+ * @param crashes how many of the most recent tries never reported an outcome
+ * @param problem the reason why the attempt is stuck; empty if it is not stuck
+ * @param dueIn the time until the next try; zero if it is due now
  */
 public record Progress(State state, String owner, int tries, int crashes, String problem, Duration dueIn) {
 
-    /** The kinds of rows. */
+    /** The states of a row. */
     public enum State {
-        /** The root of an attempt that runs, or waits for its rollback. */
+        /** The root of an attempt that is running or waiting for its rollback. */
         OPEN,
-        /** As {@link #OPEN}, and an instance could not read it. */
+        /** Like {@link #OPEN}, but an instance was unable to read the attempt. */
         UNKNOWN,
-        /** A further step of an open attempt. */
+        /** A nested step of an open attempt. */
         NESTED,
-        /** Kept until the end of the retention. */
+        /** Kept until the retention period expires. */
         CLOSED
     }
 
@@ -29,17 +29,17 @@ public record Progress(State state, String owner, int tries, int crashes, String
         return dueIn.isZero();
     }
 
-    /** A try is counted before it begins, as it may kill its process. */
+    /** A try is counted before it begins, because it may crash its process. */
     Progress claimedBy(String claimant) {
         return new Progress(State.OPEN, claimant, tries + 1, crashes + 1, problem, Duration.ZERO);
     }
 
-    /** Any instance may try after the pause. */
+    /** Releases the attempt, so that any instance may retry after the delay. */
     Progress released(String reason, Duration pause) {
         return new Progress(State.OPEN, "", tries, 0, reason, pause);
     }
 
-    /** The owner stays. */
+    /** Delays the next try without changing the owner. */
     Progress delayed(String reason, Duration pause) {
         return new Progress(state, owner, tries, crashes, reason, pause);
     }
@@ -52,7 +52,7 @@ public record Progress(State state, String owner, int tries, int crashes, String
         return new Progress(State.UNKNOWN, owner, tries, crashes, reason, dueIn);
     }
 
-    /** An operator wants a try now. */
+    /** Makes the next try due immediately, at an operator's request. */
     Progress retried() {
         return new Progress(State.OPEN, owner, tries, 0, problem, Duration.ZERO);
     }

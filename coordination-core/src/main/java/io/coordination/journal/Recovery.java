@@ -23,20 +23,20 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Looks for attempts that no living process works on, and undoes a bounded number of them at a time. Safe for any thread. */
+/** Finds attempts that no live process is working on, and undoes a bounded number of them at a time. Thread-safe. */
 final class Recovery {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
-    /** Of the operations in which rollbacks of a takeover run. */
+    /** The name of the operations in which the rollbacks of a takeover run. */
     private static final String NAME = "recovery";
 
     private static final int PAGE_SIZE = 200;
 
-    /** Attempts that an instance could not read are read again, so many at each poll. */
+    /** The number of unreadable attempts that are read again on each poll. */
     private static final int UNKNOWN_PAGE_SIZE = 20;
 
-    /** A caller waits no longer for the rollbacks of others. */
+    /** The maximum time that a caller waits for the rollbacks of other operations. */
     static final Duration CALLERS_WAIT = Duration.ofSeconds(30);
 
     private static final Duration SURVEY_LIFETIME = Duration.ofMinutes(2);
@@ -62,7 +62,7 @@ final class Recovery {
         this.definitions = definitions;
         this.takeover = takeover;
         this.slots = new Semaphore(context.settings().recoveryConcurrency());
-        this.surveying = context.task("The count of durable operations", this::survey);
+        this.surveying = context.task("The survey of durable operations", this::survey);
         this.scanning = context.task("The recovery of durable operations", this::scan);
         this.cleaning = context.task("The retention of durable operations", this::cleanUp);
     }
@@ -76,7 +76,7 @@ final class Recovery {
         isRunning = false;
     }
 
-    /** Looks now, and from then on regularly. */
+    /** Polls immediately, and periodically from then on. */
     void poll() {
         if (isRunning && !definitions.isEmpty()) {
             owner.start();
@@ -98,7 +98,10 @@ final class Recovery {
         return at != null && context.time().nanos() - at <= lifetime;
     }
 
-    /** Until then, an attempt may be open under any lock. A failure ends the wait too, so that an outage does not refuse all locks. */
+    /**
+     * Until the first survey, an attempt may be open under any lock. A failed survey also ends the wait, so that an
+     * outage does not cause all locks to be refused.
+     */
     boolean awaitsFirstSurvey() {
         return !hasTriedSurvey && isRunning && !definitions.isEmpty();
     }
@@ -135,9 +138,9 @@ final class Recovery {
         }
     }
 
-    /** Returns where the next page begins; empty after the last one. */
+    /** Returns the cursor for the next page, or an empty string after the last page. */
     private String scanPage(Progress.State state, String after, int size) {
-        // An attempt that ends during the query is no orphan
+        // An attempt that ends during the query is not an orphan
         Set<String> own = owner.attemptsAtWork();
         Map<String, String> page = context.journal().get().due(state, owner.id, after, size + own.size());
         String last = "";
@@ -165,7 +168,7 @@ final class Recovery {
                 try {
                     recover(attempt);
                 } catch (InterruptedException | RuntimeException failure) {
-                    log.debug("The attempt {} was not recovered, and is found again", attempt, failure);
+                    log.debug("Failed to recover the attempt {}; a later scan will find it again", attempt, failure);
                 } finally {
                     end.run();
                 }
@@ -176,7 +179,7 @@ final class Recovery {
         }
     }
 
-    /** In a turn with the operation's key. It overtakes waiting operations. */
+    /** Recovers the attempt in a turn with the operation's key, ahead of any waiting operations. */
     private void recover(String id) throws InterruptedException {
         StoredAttempt attempt = context.read(id);
         if (isRunning
@@ -186,7 +189,7 @@ final class Recovery {
                 && takeover.closeWithoutRollback(attempt) == null) {
             Operation<String> recovery = operation(() -> takeover.undoOrphan(attempt))
                     .withPriority(Priority.CRITICAL)
-                    // A rollback may wait for a row that a paused owner has locked, and no interrupt ends that
+                    // A rollback may wait for a row locked by a paused owner, and an interrupt cannot end that wait
                     .withOptions(options -> options.withTimeout(timeoutOf(attempt))
                             .withInterrupt(false)
                             .withCancelGrace(Duration.ZERO)
@@ -214,7 +217,7 @@ final class Recovery {
                 .withOptions(options -> OperationOptions.defaults().withTimeout(null));
     }
 
-    /** Recovers an orphan for a caller that needs its id. Returns whether it is closed. */
+    /** Recovers an orphan on behalf of a caller that needs its id. Returns whether the attempt is now closed. */
     boolean recoverFor(OperationContext caller, StoredAttempt attempt) throws InterruptedException {
         String problem = takeover.closeWithoutRollback(attempt);
         if (problem != null) {
@@ -246,7 +249,10 @@ final class Recovery {
         return result;
     }
 
-    /** A rollback may call operations, and the waiting caller may have the only slot. So it runs in the caller's turn, if there is one. */
+    /**
+     * A rollback may call operations while the waiting caller holds the only slot, so it runs in the caller's turn if
+     * there is one.
+     */
     static <T extends @Nullable Object> T inTurnOf(@Nullable OperationContext caller, Callable<T> work)
             throws Exception {
         return caller == null ? work.call() : caller.execute(operation(work));

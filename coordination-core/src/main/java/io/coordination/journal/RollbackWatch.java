@@ -9,16 +9,17 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches the rollback that the calling thread runs, until it is closed. It reports the time-out, and ends a wait in a circle: callers that wait for
- * locks within their transactions can hold all connections, while the rollback holds a lock and needs one. They may wait for a rollback of another
- * instance that has the same problem, so the waiters of all guarded locks are refused.
+ * Monitors the rollback running on the calling thread until closed. It reports a timeout and breaks a possible
+ * deadlock: callers that wait for locks inside their transactions can hold all connections, while the rollback holds a
+ * lock and needs a connection. Those callers may be waiting for a rollback on another instance with the same problem,
+ * so the waiters of all guarded locks are refused.
  */
 final class RollbackWatch implements AutoCloseable {
 
-    /** A pool that is only busy has served the rollback by then. */
+    /** A pool that is merely busy will have served the rollback within this time. */
     private static final Duration REFUSES_AFTER = Duration.ofSeconds(1);
 
-    /** Other callers get the freed connections first, and then wait for a lock too. */
+    /** The check repeats, because other callers may take the freed connections first and then also wait for a lock. */
     private static final Duration REFUSAL_INTERVAL = Duration.ofMillis(50);
 
     private final RunningBody running = new RunningBody();
@@ -31,7 +32,7 @@ final class RollbackWatch implements AutoCloseable {
     private volatile boolean isClosed;
     private volatile long attempts = -1;
 
-    /** @param timedOut gets the problem, on another thread */
+    /** @param timedOut called with a description of the problem, on another thread */
     RollbackWatch(JournalContext context, Owner owner, Intent step, BiConsumer<RunningBody, String> timedOut) {
         this.context = context;
         this.owner = owner;
@@ -44,7 +45,7 @@ final class RollbackWatch implements AutoCloseable {
     private void freeConnections() {
         long before = attempts;
         attempts = owner.attemptsBegun();
-        // While operations begin, connections come free by themselves
+        // As long as new operations are starting, connections are still being released
         if (attempts == before && !owner.waitersInTransactions.isEmpty() && waitsForConnection()) {
             String reason =
                     "This caller waited within a transaction, while the rollback of " + LogText.of(step.operationId())

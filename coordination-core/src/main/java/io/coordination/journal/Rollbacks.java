@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Runs the rollbacks of stored steps, with the arguments and results that the journal has. */
+/** Runs the rollbacks of stored steps, using the arguments and results stored in the journal. */
 record Rollbacks(JournalContext context, Owner owner, Definitions definitions) {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
@@ -33,7 +33,7 @@ record Rollbacks(JournalContext context, Owner owner, Definitions definitions) {
             List<@Nullable Object> arguments,
             @Nullable Object result) {}
 
-    /** This instance cannot undo a step. The message says why, and what to do. */
+    /** Thrown when this instance cannot undo a step. The message gives the reason and the remedy. */
     static final class UnreadableException extends Exception {
 
         private static final long serialVersionUID = 1L;
@@ -43,7 +43,7 @@ record Rollbacks(JournalContext context, Owner owner, Definitions definitions) {
         }
     }
 
-    /** Reads the steps that are to be undone, in that order. */
+    /** Reads the steps to undo, in rollback order. */
     List<Undoable> read(StoredAttempt attempt) throws UnreadableException {
         List<Undoable> steps = new ArrayList<>();
         for (StoredStep step : attempt.unkept()) {
@@ -79,9 +79,10 @@ record Rollbacks(JournalContext context, Owner owner, Definitions definitions) {
     }
 
     /**
-     * Runs one rollback on the calling thread, and interrupts it at its time-out. Returns an empty text, or why it has failed.
+     * Runs one rollback on the calling thread and interrupts it on timeout. Returns the reason for its failure, or an
+     * empty string on success.
      *
-     * @param timedOut learns of the time-out, on another thread
+     * @param timedOut notified of the timeout, on another thread
      */
     String run(Undoable undoable, Map<Resource, Lease> held, int tries, Consumer<String> timedOut) {
         Intent intent = undoable.step().intent();
@@ -103,7 +104,7 @@ record Rollbacks(JournalContext context, Owner owner, Definitions definitions) {
             });
         } catch (Exception | Error failed) {
             failure = failed;
-            log.error("The rollback of {} failed, try {}", intent.operationId(), tries, failed);
+            log.error("The rollback of {} failed on try {}", intent.operationId(), tries, failed);
         } finally {
             watch.close();
         }
@@ -147,7 +148,7 @@ record Rollbacks(JournalContext context, Owner owner, Definitions definitions) {
         return "The rollback of \"" + name + "\" has failed: " + failure;
     }
 
-    /** Runs work in the frames of leases. The first lease is the current one. */
+    /** Runs the work inside the frames of the given leases. The first lease becomes the current lease. */
     static void runUnder(List<Lease> leases, Callable<?> work) throws Exception {
         Deque<LeaseFrame> frames = new ArrayDeque<>();
         try {
