@@ -13,13 +13,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The leader of a group and the linked processes, as this process knows them. It sends this view to the others. An earlier term never replaces a later one. */
+/**
+ * This process's view of a group's leader and of the linked processes, which it also sends to the other processes. An
+ * earlier term never replaces a later one.
+ */
 final class GroupView {
 
     private static final long LEADER_BEAT = Duration.ofSeconds(1).toNanos();
     private static final long FOLLOWER_BEAT = Duration.ofSeconds(10).toNanos();
 
-    /** A process with a higher priority gets the leadership after this time: it may leave again soon. */
+    /**
+     * Leadership is handed over to a process with a higher priority only after this delay, because that process may
+     * leave again soon.
+     */
     private static final long SETTLES = Duration.ofSeconds(5).toNanos();
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -34,7 +40,7 @@ final class GroupView {
     private long term;
     private long heardAt;
 
-    /** News from before this moment does not prove that the leader is still there. */
+    /** Reports from before this time do not prove that the leader is still alive. */
     private long lostAt = Long.MIN_VALUE;
 
     /** The leader that this process last reported to observers. */
@@ -46,7 +52,10 @@ final class GroupView {
     private @Nullable ElectionResult last;
     private final SortedMap<ProcessId, Linked> linked = new TreeMap<>();
 
-    /** A linked process. Without a priority it does not want to lead. It has said this priority for the first time at {@code since}. */
+    /**
+     * A linked process. A null priority means that it is not a candidate. {@code since} is the time at which it first
+     * announced its current priority.
+     */
     private record Linked(@Nullable Integer priority, boolean seesLeader, long since) {}
 
     GroupView(String group, ProcessId self, GroupSettings settings, ElectionOutlet outlet) {
@@ -56,7 +65,7 @@ final class GroupView {
         this.outlet = outlet;
     }
 
-    // ---- the leader
+    // ---- Leader
 
     void start(boolean knowsAll, long now) {
         mayBeAlone = knowsAll;
@@ -64,13 +73,13 @@ final class GroupView {
         beatAt = now;
     }
 
-    /** Null if there is no leader. */
+    /** Returns the current leader, or null if there is none. */
     @Nullable
     ProcessId leader() {
         return leader != null && (leader.equals(self) || heardAt > lostAt) ? leader : null;
     }
 
-    /** The term of the latest leader; 0 if there was none. */
+    /** Returns the term of the latest leader, or 0 if there has been none. */
     long term() {
         return term;
     }
@@ -84,7 +93,10 @@ final class GroupView {
         outlet.tell(observer -> observer.decided(group, result));
     }
 
-    /** A process led at this moment. Returns whether that is news of a leader that is still there. */
+    /**
+     * Records that a process was the leader at the given time. Returns whether this is new information about a leader
+     * that is still alive.
+     */
     boolean hear(ProcessId leads, long its, long at, long now) {
         if (its < term || its == term && (leader == null || at <= Math.max(heardAt, lostAt))) {
             return false;
@@ -96,7 +108,7 @@ final class GroupView {
         return leader() != null;
     }
 
-    /** This process leads, until {@link #ended}. */
+    /** Records that this process is the leader until {@link #ended} is called. */
     void lead(long its, long now) {
         leader = self;
         term = its;
@@ -105,7 +117,7 @@ final class GroupView {
         show(now);
     }
 
-    /** The leader of this term has ended, and so have all before it. */
+    /** Records that the given term and all earlier terms have ended. */
     void ended(long its, long now) {
         if (its >= term) {
             term = its;
@@ -118,7 +130,7 @@ final class GroupView {
         return Math.min(beatAt, goneAt());
     }
 
-    /** When the leader counts as gone if there is no news. */
+    /** Returns the time at which the leader is considered gone unless a newer report arrives. */
     private long goneAt() {
         return leader == null || leader.equals(self) || heardAt <= lostAt
                 ? Alarm.NEVER
@@ -140,13 +152,16 @@ final class GroupView {
         }
     }
 
-    // ---- the linked processes
+    // ---- Linked processes
 
     Set<ProcessId> linked() {
         return linked.keySet();
     }
 
-    /** Whether there is no link, and none is expected. Then the first process that gets the lease leads. */
+    /**
+     * Whether there are no links and none are expected. In that case, the first process to acquire the lease becomes
+     * the leader.
+     */
     boolean isAlone() {
         return mayBeAlone && linked.isEmpty();
     }
@@ -160,7 +175,10 @@ final class GroupView {
         }
     }
 
-    /** Returns whether it was the leader, which counts as gone now, unless another process has later news. */
+    /**
+     * Removes a linked process and returns whether it was the leader. The leader is then considered gone, unless
+     * another process has a newer report of it.
+     */
     boolean unlink(ProcessId process, @Nullable Integer willing, long now) {
         linked.remove(process);
         if (!process.equals(leader())) {
@@ -172,7 +190,10 @@ final class GroupView {
         return true;
     }
 
-    /** Another process says who leads, and whether it wants to. Returns whether this is news of a leader that is still there. */
+    /**
+     * Processes another process's report of the current leader and of its own candidacy. Returns whether this is new
+     * information about a leader that is still alive.
+     */
     boolean hear(ProcessId from, Standing standing, @Nullable Integer willing, long now) {
         linked.computeIfPresent(from, (same, before) -> {
             long since = Objects.equals(before.priority, standing.priority()) ? before.since : now;
@@ -184,7 +205,7 @@ final class GroupView {
             return false;
         }
         if (from.equals(leads)) {
-            // Processes without a link to the leader hear of it from this one.
+            // Relay the report to processes that have no link to the leader
             linked.forEach((other, known) -> {
                 if (!known.seesLeader && !other.equals(from)) {
                     tell(other, willing, now);
@@ -194,14 +215,19 @@ final class GroupView {
         return true;
     }
 
-    /** How many processes before this one want to lead. They do not all begin an election at once. */
+    /**
+     * Returns the number of candidates that sort before this process, which is used to stagger the start of elections.
+     */
     long wantingBeforeSelf() {
         return linked.headMap(self).values().stream()
                 .filter(each -> each.priority != null)
                 .count();
     }
 
-    /** The process that this leader hands over to, because the group prefers its priority; null if this one stays. */
+    /**
+     * Returns the higher-priority process to which this leader should hand over, or null if this process remains the
+     * leader.
+     */
     @Nullable
     ProcessId better(long now) {
         if (settings.preference() != Preference.PRIORITY || now - shownSince < SETTLES) {
@@ -219,7 +245,7 @@ final class GroupView {
         return best;
     }
 
-    /** The process of this node if it wants to lead; null if it does not, or is not linked. */
+    /** Returns the process with the given node id, or null if it is not linked or is not a candidate. */
     @Nullable
     ProcessId wanting(String node) {
         return linked.entrySet().stream()
@@ -233,7 +259,7 @@ final class GroupView {
         linked.keySet().forEach(process -> outlet.send(process, message));
     }
 
-    /** @param willing the priority of this process; null if it does not want to lead */
+    /** @param localPriority the priority of this process, or null if it is not a candidate */
     void tell(ProcessId to, @Nullable Integer willing, long now) {
         ProcessId leads = leader();
         boolean seesLeader = leads != null && (leads.equals(self) || linked.containsKey(leads));

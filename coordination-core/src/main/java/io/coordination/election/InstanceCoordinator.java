@@ -7,82 +7,96 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has one instance at a time lead each group. Leadership is a lease on {@code leader}, key {@code <group>}; its fencing token is the
- * term.
+ * Ensures that each group is led by at most one instance at a time. Leadership is a lease on the lock {@code leader}
+ * with the key {@code <group>}, and its fencing token is the term.
  *
  * <pre>{@code
  * coordinator.callAsLeader("expiry", leadership -> orders.expire(leadership.term()));
  * }</pre>
  *
- * <p>Threads: any. Every method that is given a group throws {@link IllegalArgumentException} if there is none of this name here.
+ * <p>Thread-safe. Every method that takes a group name throws {@link IllegalArgumentException} if this instance has no
+ * such group.
  */
 public interface InstanceCoordinator extends AutoCloseable {
 
-    /** {@return whether this instance leads a group, by its own clocks; asks no other process} */
+    /**
+     * {@return whether this instance leads the group} The check uses only the local clocks and does not contact other
+     * instances.
+     */
     default boolean isLeader(String group) {
         return leadership(group).isPresent();
     }
 
-    /** {@return the leadership of this instance; empty if it does not lead, or is to stop} */
+    /** {@return the leadership of this instance, or empty if it is not the leader or is stepping down} */
     Optional<Leadership> leadership(String group);
 
-    /** {@return the leader as far as this instance knows, and the result of the last election} */
+    /** {@return the leader as known to this instance, and the result of the last election} */
     GroupStatus status(String group);
 
     List<GroupStatus> groups();
 
     /**
-     * Runs a body on the calling thread if this instance leads. An interrupt says that it leads no more, or is to stop. The lease is bound to the
-     * thread: whatever checks the fencing token of the current lease checks the term.
+     * Runs a body on the calling thread if this instance is the leader. The thread is interrupted when the instance
+     * loses leadership or starts to step down. The lease is bound to the thread, so any check of the current lease's
+     * fencing token checks the term.
      *
-     * @throws NotLeaderException if this instance does not lead; nothing was run
-     * @throws io.coordination.lock.LeaseLostException if leadership was lost before the end; suppressed in the exception of the body
+     * @throws NotLeaderException if this instance is not the leader, in which case the body is not run
+     * @throws io.coordination.lock.LeaseLostException if leadership was lost before the body completed; added as a
+     *     suppressed exception if the body throws
      */
     <T extends @Nullable Object, X extends Exception> T callAsLeader(String group, LeaderBody<T, X> body)
             throws InterruptedException, X;
 
     /**
-     * As {@link #callAsLeader}, for work that has no thread of its own, such as a coroutine. Begin the work after this call. A step-down waits for its
-     * end, as it waits for a body.
+     * Like {@link #callAsLeader}, for work that has no dedicated thread, such as a coroutine. Start the work after this
+     * call. Stepping down waits for the work to complete, just as it waits for a body.
      *
-     * @param end completes when the work has ended
-     * @param stop called at most once, on any thread, when this instance no longer leads or is to stop; must not block or throw
-     * @throws NotLeaderException if this instance does not lead
+     * @param end completes when the work has finished
+     * @param stop called at most once, on any thread, when this instance loses leadership or starts to step down; must
+     *     not block or throw
+     * @throws NotLeaderException if this instance is not the leader
      */
     default Leadership leadUntil(String group, CompletionStage<?> end, Runnable stop) {
         throw new UnsupportedOperationException(
-                getClass().getName() + " does not pass leadUntil on to its coordinator.");
+                getClass().getName() + " does not delegate leadUntil to its coordinator.");
     }
 
     /**
-     * Ends the leadership of this instance. Its work is stopped, and the winner of the next election follows. For the length of a lease this instance
-     * does not want to lead. Completes when leadership is given up; at once if this instance does not lead.
+     * Ends the leadership of this instance. Its work is stopped, and the winner of the next election takes over. This
+     * instance is not a candidate for the duration of one lease. The result completes when leadership has been
+     * relinquished, or immediately if this instance is not the leader.
      */
     CompletionStage<@Nullable Void> stepDown(String group);
 
     /**
-     * As {@link #stepDown}, and another instance follows without an election.
+     * Like {@link #stepDown}, but the given instance takes over without an election.
      *
-     * @throws NotLeaderException if this instance does not lead
-     * @throws IllegalArgumentException if the other one is not linked, or does not want to lead
+     * @throws NotLeaderException if this instance is not the leader
+     * @throws IllegalArgumentException if the other instance is not linked or is not a candidate
      */
     CompletionStage<@Nullable Void> handOver(String group, String node);
 
-    /** Tells a listener of each new leader, beginning with the present one. */
+    /** Notifies a listener of each new leader, starting with the current one. */
     Subscription watch(LeadershipListener listener);
 
-    /** Begins to take part, also after {@link #pause}. Idempotent. */
+    /** Starts participating in elections, or resumes after {@link #pause}. Idempotent. */
     void start();
 
-    /** Steps down everywhere, and takes part again after {@link #start}. Completes when this instance leads nowhere. Idempotent. */
+    /**
+     * Steps down from all groups until {@link #start} is called again. The result completes when this instance no
+     * longer leads any group. Idempotent.
+     */
     default CompletionStage<@Nullable Void> pause() {
         return CompletableFuture.completedFuture(null);
     }
 
-    /** Steps down everywhere, and takes part no more. Completes when this instance leads nowhere. Idempotent. */
+    /**
+     * Steps down from all groups permanently. The result completes when this instance no longer leads any group.
+     * Idempotent.
+     */
     CompletionStage<@Nullable Void> shutDown();
 
-    /** As {@link #shutDown}, and waits for it, but no longer than work may take to stop. */
+    /** Like {@link #shutDown}, but waits for completion, at most for the time that work is allowed for stopping. */
     @Override
     void close();
 

@@ -2,10 +2,10 @@ package io.coordination.election;
 
 import org.jspecify.annotations.Nullable;
 
-/** Work that only a leader does. */
+/** Work that runs only on the leader. */
 @FunctionalInterface
 public interface LeaderBody<T extends @Nullable Object, X extends Exception> {
 
-    /** Runs on the thread of the caller. An interrupt says that this instance leads no more, or is to stop. */
+    /** Runs on the calling thread, which is interrupted when this instance loses leadership or starts to step down. */
     T run(Leadership leadership) throws X, InterruptedException;
 }

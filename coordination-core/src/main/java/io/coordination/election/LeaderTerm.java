@@ -8,16 +8,16 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** One term in which this instance leads, and the work under it. */
+/** One term of this instance as the leader, and the work that runs during it. */
 final class LeaderTerm implements Leadership {
 
     private final String group;
     private final Lease lease;
 
-    /** Calls that still run. Used in steps only, as {@link #listeners}. */
+    /** The calls that are still running. Like {@link #listeners}, accessed only within a step of the state machine. */
     final Set<LeaderWork> bodies = new HashSet<>();
 
-    /** Listeners that have not returned since they were told that the term ends. */
+    /** The listeners that were notified of the end of the term and have not returned yet. */
     final Set<Listeners.Registration> listeners = new HashSet<>();
 
     final CompletableFuture<@Nullable Void> end = new CompletableFuture<>();
@@ -49,7 +49,7 @@ final class LeaderTerm implements Leadership {
     public void ensureHeld() {
         if (!isHeld()) {
             throw new NotLeaderException(
-                    group, "This instance leads \"" + group + "\" no more, since its term " + term() + " has ended.");
+                    group, "This instance no longer leads \"" + group + "\" because its term " + term() + " has ended.");
         }
     }
 
@@ -58,7 +58,7 @@ final class LeaderTerm implements Leadership {
         return lease;
     }
 
-    /** Work that has called {@link System#exit} counts as ended. */
+    /** Work that has called {@link System#exit} counts as finished. */
     boolean isIdle() {
         return bodies.stream().allMatch(body -> body.isExiting.getAsBoolean())
                 && listeners.stream().allMatch(Listeners.Registration::isExiting);
@@ -66,6 +66,6 @@ final class LeaderTerm implements Leadership {
 
     @Override
     public String toString() {
-        return "Leadership of " + group + " with term " + term() + (isHeld() ? "" : ", over");
+        return "Leadership of " + group + " with term " + term() + (isHeld() ? "" : ", ended");
     }
 }

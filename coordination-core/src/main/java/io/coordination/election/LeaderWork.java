@@ -2,13 +2,13 @@ package io.coordination.election;
 
 import java.util.function.BooleanSupplier;
 
-/** One call that runs under a leadership. Compared by identity. */
+/** One call that runs during a leadership term. Compared by identity. */
 final class LeaderWork {
 
-    /** Asks the call to stop. */
+    /** Signals the call to stop. */
     final Runnable stop;
 
-    /** Whether the call is in {@link System#exit}, and so never ends. */
+    /** Whether the call is blocked in {@link System#exit} and will therefore never return. */
     final BooleanSupplier isExiting;
 
     LeaderWork(Runnable stop, BooleanSupplier isExiting) {

@@ -3,18 +3,22 @@ package io.coordination.election;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives the changes of the leader. Does nothing by default.
+ * Receives leadership changes. All methods do nothing by default.
  *
- * <p>Threads: those of the callbacks, one call after another, in order. May block without delaying others. Its exceptions are logged.
+ * <p>The methods are called sequentially and in order on the callback executor. A listener may block without delaying
+ * other listeners. Exceptions are logged.
  */
 public interface LeadershipListener {
 
-    /** This instance leads from now on. Work that begins here ends in {@link #revoked}. */
+    /** Called when this instance has become the leader. Work started here should be stopped in {@link #revoked}. */
     default void elected(Leadership leadership) {}
 
-    /** This instance leads no more, or is to stop. Then it gives the lease up when this has returned, or after {@link GroupSettings#stopWithin()}. */
+    /**
+     * Called when this instance has lost leadership or is stepping down. When stepping down, it releases the lease
+     * after this method returns or after {@link GroupSettings#stopWithin()}.
+     */
     default void revoked(Leadership leadership) {}
 
-    /** The group has another leader, or none; called also on the leader itself. */
+    /** Called when the group has a new leader or no leader. Also called on the leader itself. */
     default void changed(String group, @Nullable Leader leader) {}
 }

@@ -28,10 +28,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Leads groups by leases of a lock manager. */
+/** An {@link InstanceCoordinator} that implements leadership with the leases of a lock manager. */
 final class LeaseCoordinator implements InstanceCoordinator {
 
-    /** How much longer than work may take to stop {@link #close} waits. */
+    /** How long {@link #close} waits beyond the time that work is allowed for stopping. */
     private static final Duration FAREWELL = Duration.ofSeconds(2);
 
     private final @Nullable Channel channel;
@@ -40,7 +40,7 @@ final class LeaseCoordinator implements InstanceCoordinator {
     private final SortedMap<String, GroupMember> groups = new TreeMap<>();
     private final Duration stopWithin;
 
-    // In steps
+    // Accessed only within a step of the state machine
     private boolean isStarted;
     private boolean isPaused;
     private boolean isClosed;
@@ -80,15 +80,12 @@ final class LeaseCoordinator implements InstanceCoordinator {
     private GroupMember find(String group) {
         GroupMember found = groups.get(Objects.requireNonNull(group, "group"));
         if (found == null) {
-            throw new IllegalArgumentException("This instance belongs to no group \"" + group + "\""
-                    + (groups.isEmpty() ? "" : ", but to " + groups.keySet())
-                    + ". Add it, for example with coordination.election.groups." + group
-                    + ".priority=0, or mend the name.");
+            throw new IllegalArgumentException("This instance does not belong to a group named \"" + group + "\"" + (groups.isEmpty() ? "" : "; its groups are " + groups.keySet()) + ". Add the group, for example with coordination.election.groups." + group + ".priority=0, or correct the name.");
         }
         return found;
     }
 
-    // ---- leadership
+    // ---- Leadership
 
     @Override
     public Optional<Leadership> leadership(String group) {
@@ -106,7 +103,7 @@ final class LeaseCoordinator implements InstanceCoordinator {
                 groups.values().stream().map(member -> member.status(now)).toList());
     }
 
-    @SuppressWarnings("try") // The frame only has to be closed
+    @SuppressWarnings("try") // The frame is opened only to be closed
     @Override
     public <T extends @Nullable Object, X extends Exception> T callAsLeader(String group, LeaderBody<T, X> body)
             throws InterruptedException, X {
@@ -146,7 +143,7 @@ final class LeaseCoordinator implements InstanceCoordinator {
     public CompletionStage<@Nullable Void> stepDown(String group) {
         GroupMember member = find(group);
         return stepper.take(now -> {
-            member.at(now).stepDown(null, "it was asked to");
+            member.at(now).stepDown(null, "it was asked to step down");
             return member.end();
         });
     }
@@ -161,8 +158,7 @@ final class LeaseCoordinator implements InstanceCoordinator {
             }
             ProcessId successor = member.at(now).view.wanting(node);
             if (successor == null) {
-                throw new IllegalArgumentException("\"" + node + "\" cannot take over \"" + group
-                        + "\": it is not linked to this instance, or does not want to lead.");
+                throw new IllegalArgumentException("\"" + node + "\" cannot take over \"" + group + "\": it is not linked to this instance, or is not a candidate.");
             }
             member.at(now).stepDown(successor, "it was asked to hand over to " + successor);
             return member.end();
@@ -179,7 +175,7 @@ final class LeaseCoordinator implements InstanceCoordinator {
         });
     }
 
-    // ---- beginning and end
+    // ---- Lifecycle
 
     @Override
     public void start() {
@@ -205,7 +201,7 @@ final class LeaseCoordinator implements InstanceCoordinator {
     public CompletionStage<@Nullable Void> pause() {
         return stepper.take(now -> {
             isPaused = isStarted;
-            return leave("this process pauses", now);
+            return leave("this instance is pausing", now);
         });
     }
 
@@ -223,7 +219,7 @@ final class LeaseCoordinator implements InstanceCoordinator {
     public CompletionStage<@Nullable Void> shutDown() {
         CompletableFuture<@Nullable Void> end = stepper.take(now -> {
             isClosed = true;
-            return leave("this process goes", now);
+            return leave("this instance is shutting down", now);
         });
         return end.whenComplete((done, failure) -> stepper.close());
     }
@@ -235,12 +231,12 @@ final class LeaseCoordinator implements InstanceCoordinator {
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
         } catch (ExecutionException | TimeoutException late) {
-            // Work that has not ended was reported by then. Its leases run out.
+            // Unfinished work has already been reported, and its leases will expire
             stepper.close();
         }
     }
 
-    // ---- events of the channel
+    // ---- Channel events
 
     void received(ProcessId from, Body body) throws MalformedMessageException {
         ElectionWire.Envelope envelope = ElectionWire.read(from, body);

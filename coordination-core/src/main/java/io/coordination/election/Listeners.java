@@ -11,12 +11,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Tells each listener what happens, in order. A listener that hangs does not delay the others. */
+/** Notifies each listener of events in order. A listener that hangs does not delay the others. */
 final class Listeners implements ElectionObserver {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.election");
 
-    /** So much news may wait for one listener. Further news is dropped. */
+    /** The maximum number of pending events for one listener. Further events are dropped. */
     private static final int MOST_UNTOLD = 10_000;
 
     private final Executor executor;
@@ -41,12 +41,12 @@ final class Listeners implements ElectionObserver {
         return all;
     }
 
-    /** Runs code of users where listeners run; on this thread if the executor refuses. */
+    /** Runs user code on the listener executor, or on the calling thread if the executor rejects it. */
     void execute(Runnable task) {
         try {
             executor.execute(task);
         } catch (RuntimeException | Error refused) {
-            log.error("There is no thread for listeners: they are told on this one.", refused);
+            log.error("No thread is available for leadership listeners; notifying them on the calling thread.", refused);
             task.run();
         }
     }
@@ -57,24 +57,24 @@ final class Listeners implements ElectionObserver {
         private final EffectQueue news = new EffectQueue();
         private final AtomicInteger untold = new AtomicInteger();
 
-        /** The call of the listener that runs now; null if there is none. */
+        /** The listener call in progress, or null if there is none. */
         private volatile @Nullable RunningBody running;
 
         Registration(LeadershipListener listener) {
             this.listener = listener;
         }
 
-        /** Whether the listener has called {@link System#exit}, and so never returns. */
+        /** Whether the listener has called {@link System#exit} and will therefore never return. */
         boolean isExiting() {
             RunningBody call = running;
             return call != null && call.isExiting();
         }
 
-        /** @param afterwards runs in any case, when the listener has returned or will not be told */
+        /** @param afterwards always runs, either when the listener has returned or when the event is dropped */
         void tell(Consumer<LeadershipListener> what, Runnable afterwards) {
             if (untold.incrementAndGet() > MOST_UNTOLD) {
                 untold.decrementAndGet();
-                log.error("{} does not return, and is not told who leads any more.", listener);
+                log.error("{} is not returning, so further leadership events for it are dropped.", listener);
                 afterwards.run();
                 return;
             }
@@ -85,7 +85,7 @@ final class Listeners implements ElectionObserver {
                     what.accept(listener);
                 } catch (Throwable failure) {
                     log.error(
-                            "{} has failed when it was told who leads. Others are told all the same.",
+                            "{} failed to handle a leadership event." + " Other listeners are still notified.",
                             listener,
                             failure);
                 }

@@ -3,7 +3,10 @@ package io.coordination.election;
 import io.coordination.CoordinationException;
 import io.coordination.runtime.LogText;
 
-/** This instance does not lead the group, or not any more. Work that only the leader does was not begun, or not finished. */
+/**
+ * Thrown when this instance is not, or is no longer, the leader of a group. The leader-only work was not started or not
+ * finished.
+ */
 public final class NotLeaderException extends CoordinationException {
 
     private static final long serialVersionUID = 1;

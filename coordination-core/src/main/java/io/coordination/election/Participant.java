@@ -10,11 +10,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This process, as all its groups see it.
+ * The parts of this process that all its groups share.
  *
- * @param channel null if it has no links
- * @param clock the messages that it has heard of
- * @param load of its machine in percent; -1 if unknown
+ * @param channel the channel, or null if the process has no links
+ * @param clock supplies the vector clock of the messages that the process knows about
+ * @param load supplies the machine's load in percent, or -1 if unknown
  */
 record Participant(
         ProcessId self,

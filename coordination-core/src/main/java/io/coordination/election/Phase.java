@@ -1,16 +1,19 @@
 package io.coordination.election;
 
-/** The part of an instance in the leadership of one group. */
+/** The role of an instance in the leadership of one group. */
 public enum Phase {
-    /** Another instance leads or will lead, or nothing has begun yet. */
+    /** Another instance is or will be the leader, or this instance has not started yet. */
     FOLLOWER,
-    /** The group has no leader: this instance wants the lock of the election. */
+    /** The group has no leader, and this instance is trying to acquire the election lock. */
     CANDIDATE,
-    /** It has the lock, and asks the other instances whether they want to lead. */
+    /** This instance holds the election lock and is asking the other instances whether they are candidates. */
     VOTING,
-    /** The winner is announced, and takes the lease. This is the phase of the winner, and of the instance that held the election. */
+    /**
+     * The winner has been announced and is acquiring the lease. Applies to the winner and to the instance that ran the
+     * election.
+     */
     DECIDED,
     LEADER,
-    /** It still has the lease, and gives it up when its work has ended. */
+    /** This instance still holds the lease, and releases it when its work has finished. */
     STEPPING_DOWN
 }

@@ -10,12 +10,15 @@ import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** A lease that an election has asked for. Reports in steps that it was taken or lost, and nothing after {@link #giveUp}. */
+/**
+ * A lease requested by an election. Reports its acquisition or loss within a step of the state machine, and reports
+ * nothing after {@link #abandon}.
+ */
 final class WantedLease {
 
     private final Stepper stepper;
 
-    /** Used in effects only, which run in order. */
+    /** Accessed only in effects, which run sequentially. */
     private @Nullable CompletableFuture<Lease> request;
 
     private boolean isOver;
@@ -24,7 +27,7 @@ final class WantedLease {
         this.stepper = stepper;
     }
 
-    /** @param lost is told that the lease was refused, or lost */
+    /** @param onLost called if the lease is refused or lost */
     void take(
             DistributedLockManager locks,
             Resource resource,
@@ -52,7 +55,7 @@ final class WantedLease {
         });
     }
 
-    /** Releases the lease, or ends the wait for it. */
+    /** Releases the lease, or cancels the pending request. */
     void giveUp() {
         isOver = true;
         stepper.afterwards(() -> {

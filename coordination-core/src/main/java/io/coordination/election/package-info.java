@@ -1,6 +1,7 @@
 /**
- * One leader of a group of instances at a time. A lease decides which instance leads; an election before it chooses the instance that tries first.
- * {@link io.coordination.election.InstanceCoordinator} is where to begin.
+ * Leader election for groups of instances. A lease determines which instance is the leader, and a preceding election
+ * selects the instance that tries to acquire it first. The entry point is
+ * {@link io.coordination.election.InstanceCoordinator}.
  */
 @NullMarked
 package io.coordination.election;

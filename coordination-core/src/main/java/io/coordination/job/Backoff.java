@@ -3,7 +3,10 @@ package io.coordination.job;
 import java.time.Duration;
 import java.time.Instant;
 
-/** The pause before an instance calls a job again whose tick is still due. It never lasts beyond the next tick. Pure, and not safe for threads. */
+/**
+ * The delay before an instance retries a job whose tick is still due. It never extends beyond the next tick. Performs
+ * no I/O and is not thread-safe.
+ */
 final class Backoff {
 
     private static final long FIRST_PAUSE = Duration.ofMillis(100).toNanos();
@@ -16,12 +19,12 @@ final class Backoff {
         this.longestPause = longestPause;
     }
 
-    /** On the monotonic clock. */
+    /** Returns the end of the pause on the monotonic clock. */
     long endsAt() {
         return endsAt;
     }
 
-    /** Each pause is twice as long as the one before. */
+    /** Starts a pause that is twice as long as the previous one. */
     void pause(Instant nextTick, Now now) {
         pauseUntil(nextTick, now);
         endsAt = Math.min(endsAt, now.nanos() + Math.min(longestPause, FIRST_PAUSE << Math.min(refusals++, 16)));

@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The right of one process to run one tick.
  *
- * @param owner stands for one job in one process, and is never used again
- * @param number tells the claims of an owner apart
- * @param schedule the id of the schedule; {@link #NO_SCHEDULE} for a manual run
- * @param maximumHold how long the run is expected to last at most
+ * @param owner identifies one job in one process, and is never reused
+ * @param number distinguishes the claims of an owner
+ * @param schedule the id of the schedule, or {@link #NO_SCHEDULE} for a manual run
+ * @param maximumHold the maximum expected duration of the run
  */
 record Claim(
         String owner,
@@ -21,7 +21,10 @@ record Claim(
         Instant startedAt,
         Duration maximumHold) {
 
-    /** The id of a schedule begins with its kind, so that an instance without that schedule can move its cursor. */
+    /**
+     * A schedule id starts with its kind, so that an instance that does not have the schedule can still advance its
+     * cursor.
+     */
     static final String CRON = "c";
 
     static final String FIXED_RATE = "r";

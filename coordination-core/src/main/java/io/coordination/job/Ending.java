@@ -2,24 +2,27 @@ package io.coordination.job;
 
 import org.jspecify.annotations.Nullable;
 
-/** How a call of a job by its schedule ends. */
+/** The result of a scheduled call of a job. */
 public sealed interface Ending {
 
-    /** The job has run, and has thrown this exception, or none. */
+    /** The job ran. The failure is the exception that it threw, or null. */
     record Ran(@Nullable Throwable failure) implements Ending {}
 
-    /** The job has failed because it has lost its lease, as after a long pause of the process. That counts as a crash. */
+    /** The job failed because it lost its lease, for example after a long process pause. This counts as a crash. */
     record Aborted(Throwable failure) implements Ending {}
 
-    /** The job has not run. */
+    /** The job did not run. */
     enum NotRun implements Ending {
-        /** Another caller has the lock of the job. */
+        /** Another caller holds the job's lock. */
         LOCK_BUSY,
-        /** The lock could not be obtained for another reason. */
+        /** The lock could not be acquired for another reason. */
         LOCK_UNAVAILABLE,
-        /** This instance does not run the job now, for example because it is not the leader. It is asked again while the tick is due. */
+        /**
+         * This instance declined to run the job, for example because it is not the leader. The call is retried while
+         * the tick is due.
+         */
         DECLINED,
-        /** The call has not asked for its tick, and may have done anything. This instance waits for the next tick. */
+        /** The call never requested its tick, so its effects are unknown. This instance waits for the next tick. */
         NOT_REACHED
     }
 }

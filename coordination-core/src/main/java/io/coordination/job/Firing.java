@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * One call of a job by its schedule. The caller calls {@link #begin} at most once, runs the job if that returns a tick, and calls {@link #end} in any
- * case. The instance does not call the job again before that.
+ * One scheduled call of a job. The caller invokes {@link #begin} at most once, runs the job if that returns a tick, and
+ * always invokes {@link #end}. The instance does not call the job again until then.
  *
- * <p>Threads: any, one call after the other. Blocking: only {@link #begin}.
+ * <p>The methods may be called from any thread, but not concurrently. Only {@link #begin} blocks.
  */
 public final class Firing {
 
@@ -29,7 +29,10 @@ public final class Firing {
         this.job = job;
     }
 
-    /** Ends this call if this instance knows that the tick is taken, or has stopped, and returns whether it did. The call may have waited long for its thread. */
+    /**
+     * Ends this call if this instance has stopped or knows that the tick has been claimed, and returns whether it did
+     * so. This matters because the call may have waited a long time for a thread.
+     */
     public boolean endIfTaken() {
         if (worker.locked(now -> !worker.isStopped() && job.isDue(now))) {
             return false;
@@ -39,7 +42,10 @@ public final class Firing {
         return true;
     }
 
-    /** Claims the oldest due tick, with one call of the store. Returns null if another instance was first, or if the job waits for the store. */
+    /**
+     * Claims the oldest due tick with one call to the store. Returns null if another instance claimed it first, or if
+     * the job has to wait for the store.
+     */
     public @Nullable JobTick begin(Hold hold) {
         Change change = worker.locked(now -> job.claim(hold, now));
         if (change == null) {
@@ -59,7 +65,7 @@ public final class Firing {
                 return;
             }
         } catch (RuntimeException failure) {
-            log.debug("The store has not answered the claim of the job {}", job.name, failure);
+            log.debug("The store did not respond to the claim for the job {}", job.name, failure);
         }
         worker.change(now -> tick = job.claimUnanswered(now));
     }
@@ -67,17 +73,23 @@ public final class Firing {
     private void answered(Change change, Now now) {
         tick = job.claimAnswered(change, isClaimed, now);
         if (!isClaimed) {
-            // One read spares the calls that wait behind this one their own lost claims
+            // One read saves the calls queued behind this one from making claims that would also fail
             worker.jobs.values().stream().filter(JobWatch::isDispatched).forEach(waiting -> waiting.refresh(now));
         }
     }
 
-    /** {@return whether the store has confirmed the claim} It has not if the job {@linkplain JobSettings#firesWithoutStore fires without the store}. */
+    /**
+     * {@return whether the store confirmed the claim} This is false if the job
+     * {@linkplain JobSettings#firesWithoutStore fires without the store}.
+     */
     public boolean isClaimed() {
         return isClaimed;
     }
 
-    /** Ends the call. Further calls do nothing. The result completes when the store has the outcome, or has failed to take it; it is then retried. */
+    /**
+     * Ends the call. Subsequent invocations have no effect. The result completes when the outcome has been stored, or
+     * when storing it has failed, in which case it is retried.
+     */
     public CompletableFuture<@Nullable Void> end(Ending ending) {
         if (isOver) {
             return CompletableFuture.completedFuture(null);
@@ -98,7 +110,7 @@ public final class Firing {
         return worker.locked(now -> worker.whenWritten(job));
     }
 
-    /** A shutdown interrupts jobs, and takes their resources away. */
+    /** A failure during shutdown counts as a crash, because a shutdown interrupts jobs and closes their resources. */
     private Outcome outcome(Ending.Ran ran) {
         if (ran.failure() == null) {
             return Outcome.SUCCEEDED;

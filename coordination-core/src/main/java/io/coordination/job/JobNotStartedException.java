@@ -2,13 +2,16 @@ package io.coordination.job;
 
 import io.coordination.CoordinationException;
 
-/** A tick was due, but the store did not answer. Only a job whose {@code onStoreFailure} is {@code FAIL} throws it. */
+/**
+ * Thrown when a tick was due but the store did not respond. Thrown only for jobs whose {@code onStoreFailure} is
+ * {@code FAIL}.
+ */
 public class JobNotStartedException extends CoordinationException {
 
     private static final long serialVersionUID = 1L;
 
-    /** Names the method of the job, and the tick. */
+    /** Creates an exception for the given job method and tick. */
     public JobNotStartedException(String method, JobTick tick) {
-        super(method + " did not run at " + tick.time() + ": the store does not answer. Check the store.", null);
+        super(method + " did not run at " + tick.time() + ": the store is not responding. Check the store.", null);
     }
 }

@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
-/** Keeps the schedules of this instance, and calls each job when one of its ticks is due. Safe for any thread. */
+/** Holds the schedules of this instance, and calls each job when one of its ticks is due. Thread-safe. */
 public final class JobRegistry implements ScheduledJobs, AutoCloseable {
 
     /** One schedule of a job. */
     @FunctionalInterface
     public interface Registration {
 
-        /** Removes the schedule. A run that has begun goes on. */
+        /** Removes the schedule. A run that has already started continues. */
         void cancel();
     }
 
@@ -41,12 +41,12 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
     private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
 
     /**
-     * Uses neither the store nor a thread before the first job.
+     * Creates a registry. It uses neither the store nor a thread until the first job is added.
      *
-     * @param stores is asked when the first job is added
-     * @param instance the node id, for the history
-     * @param owners draws random ASCII words that never repeat
-     * @param executor runs the calls of the store, one at a time
+     * @param stores called when the first job is added
+     * @param instance the node id to record in the history
+     * @param owners generates unique random ASCII strings
+     * @param executor runs the store calls, one at a time
      */
     public JobRegistry(
             Supplier<JobStore> stores,
@@ -62,9 +62,9 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
     }
 
     /**
-     * Adds a schedule to a job. The settings of its first schedule apply.
+     * Adds a schedule to a job. The settings of the job's first schedule apply.
      *
-     * @param dispatcher passes the firing to another thread, and must not block
+     * @param dispatcher passes the firing to another thread; must not block
      */
     public Registration add(
             String job, JobSettings settings, Schedule schedule, Duration initialDelay, Consumer<Firing> dispatcher) {
@@ -89,14 +89,17 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
         } catch (RuntimeException rejected) {
             log.atLevel(worker.isStopped() ? Level.DEBUG : Level.WARN)
                     .log(
-                            "The scheduler has rejected the job {}, which is offered again: {}",
+                            "The scheduler rejected the job {}, which will be retried: {}",
                             job.name,
                             rejected.toString());
             Object unused = firing.end(Ending.NotRun.DECLINED);
         }
     }
 
-    /** Lets all ticks follow a clock that is so far ahead of the store's, for an application that has set its clock to another date. */
+    /**
+     * Bases all ticks on a clock that is ahead of the store's clock by the given amount, for an application that has
+     * set its clock to a different date.
+     */
     public void shiftClock(Duration shift) {
         worker.change(now -> worker.clock.shiftBy(shift));
     }
@@ -110,23 +113,28 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
         }
     }
 
-    /** Calls no further job until {@link #resume}. Runs that have begun go on, and count as crashed if they fail. */
+    /**
+     * Stops calling jobs until {@link #resume} is called. Runs in progress continue, and count as crashed if they fail.
+     */
     public void stop() {
         worker.change(now -> worker.setStopped(true));
     }
 
-    /** As {@link #stop}, for good. A run whose outcome the store does not take then counts as crashed. */
+    /** Like {@link #stop}, but permanent. A run whose outcome cannot be stored then counts as crashed. */
     @Override
     public void close() {
         worker.change(now -> worker.close());
     }
 
-    /** Calls jobs again. */
+    /** Resumes calling jobs. */
     public void resume() {
         worker.change(now -> worker.setStopped(false));
     }
 
-    /** Completes when the store has the outcome of all runs that have ended, or has failed to take it. */
+    /**
+     * Returns a future that completes when the outcomes of all finished runs have been stored, or storing them has
+     * failed.
+     */
     public CompletableFuture<@Nullable Void> flush() {
         return CompletableFuture.allOf(worker.locked(
                 now -> worker.jobs.values().stream().map(worker::whenWritten).toArray(CompletableFuture<?>[]::new)));

@@ -7,10 +7,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * One run of a job.
  *
- * @param instance the node id of the instance that has started it
- * @param startedAt by the clock of the store
- * @param duration so far, if it is running; until the crash was noticed, if it has crashed
- * @param failure the class of the exception that has ended it; null if there was none
+ * @param instance the node id of the instance that started the run
+ * @param startedAt the start time according to the store's clock
+ * @param duration the duration of the run: the time elapsed so far if it is running, or the time until the crash was
+ *     detected if it crashed
+ * @param failure the class name of the exception that ended the run, or null if there was none
  */
 public record JobRun(
         JobTick tick,
@@ -20,15 +21,18 @@ public record JobRun(
         Outcome outcome,
         @Nullable String failure) {
 
-    /** How a run has ended. */
+    /** The outcome of a run. */
     public enum Outcome {
         RUNNING,
         SUCCEEDED,
-        /** The job has thrown an exception. */
+        /** The job threw an exception. */
         FAILED,
-        /** The instance has fallen silent during the run, or the run has failed because of a lost lease or during a shutdown. */
+        /**
+         * The instance stopped responding during the run, or the run failed because of a lost lease or during a
+         * shutdown.
+         */
         CRASHED,
-        /** The lock of the job was busy. Of several such ticks in a row, the history has the first. */
+        /** The job's lock was busy. Of several consecutive skipped ticks, only the first is recorded in the history. */
         SKIPPED
     }
 }

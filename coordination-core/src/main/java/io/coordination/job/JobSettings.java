@@ -3,24 +3,25 @@ package io.coordination.job;
 import java.time.Duration;
 
 /**
- * How a job is run.
+ * The settings that control how a job runs.
  *
- * @param lease a run counts as crashed when its instance has been silent for so long
- * @param retriesAfterCrash how often a tick is repeated because its run has crashed; from 0 to {@value #MAXIMUM_RETRIES}
- * @param catchUp how many of the latest missed ticks are made up; from 0 to {@value #MAXIMUM_CATCH_UP}
- * @param waitsForLock whether a cron tick stays due while the lock of the job is busy
- * @param firesWithoutStore whether the job is called at its ticks also while the store does not answer
+ * @param lease the time without a heartbeat from the running instance after which a run counts as crashed
+ * @param retriesAfterCrash the number of times a tick is retried after its run has crashed, from 0 to
+ *     {@value #MAXIMUM_RETRIES}
+ * @param catchUp the number of most recent missed ticks to catch up on, from 0 to {@value #MAXIMUM_CATCH_UP}
+ * @param waitsForLock whether a cron tick remains due while the job's lock is busy
+ * @param firesWithoutStore whether the job is called at its ticks even while the store is unavailable
  */
 public record JobSettings(
         Duration lease, int retriesAfterCrash, int catchUp, boolean waitsForLock, boolean firesWithoutStore) {
 
-    /** The largest value of {@link #retriesAfterCrash}. */
+    /** The maximum value of {@link #retriesAfterCrash}. */
     public static final int MAXIMUM_RETRIES = 100;
 
-    /** The largest value of {@link #catchUp}. */
+    /** The maximum value of {@link #catchUp}. */
     public static final int MAXIMUM_CATCH_UP = 1_000;
 
-    /** A shorter lease would take a short pause for a crash. */
+    /** With a shorter lease, a brief pause would be mistaken for a crash. */
     private static final Duration SHORTEST_LEASE = Duration.ofSeconds(1);
 
     public JobSettings {
@@ -29,7 +30,7 @@ public record JobSettings(
         lease = lease.compareTo(SHORTEST_LEASE) < 0 ? SHORTEST_LEASE : lease;
     }
 
-    /** {@return settings that repeat nothing and make up nothing} */
+    /** {@return settings without retries or catch-up} */
     public static JobSettings of(Duration lease) {
         return new JobSettings(lease, 0, 0, false, false);
     }

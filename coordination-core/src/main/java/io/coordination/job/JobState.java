@@ -8,15 +8,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored state of a job, and its changes. Immutable. A time that was never set is {@link Instant#EPOCH}.
+ * The stored state of a job, and its transitions. Immutable. A time that has never been set is {@link Instant#EPOCH}.
  *
- * @param cursors for each schedule, the time after which its next tick is searched
- * @param lastCronTick no cron schedule has a tick up to this time left, so two schedules with a common time cause one run
- * @param running the run that has begun and not ended
- * @param crashed the last run, if it has crashed
- * @param wasSkipped whether the last tick has found the lock busy
- * @param heldUntil the end of the minimum hold of the last run
- * @param lockLingersUntil until then, a busy lock may be left over from an earlier run
+ * @param cursors for each schedule, the time after which its next tick is looked up
+ * @param lastCronTick the time up to which all cron ticks are consumed, so that two schedules with a common time cause
+ *     only one run
+ * @param running the run in progress
+ * @param crashed the last run, if it crashed
+ * @param wasSkipped whether the lock was busy at the last tick
+ * @param heldUntil the end of the last run's minimum hold
+ * @param lockLingersUntil the time until which a busy lock may be left over from an earlier run
  */
 record JobState(
         Map<String, Instant> cursors,
@@ -60,7 +61,7 @@ record JobState(
                 Now.later(lockLingersUntil, until));
     }
 
-    /** The tick to repeat; null if there is none. */
+    /** Returns the tick to retry, or null if there is none. */
     @Nullable
     JobTick retry(JobSettings settings) {
         if (crashed == null || crashed.tick().attempt() > settings.retriesAfterCrash()) {
@@ -70,12 +71,15 @@ record JobState(
                 crashed.tick().time(), crashed.tick().cause(), crashed.tick().attempt() + 1);
     }
 
-    /** Whether the end of this claim is still to be recorded. The owner of a run that was taken for crashed may still report it. */
+    /**
+     * Whether the end of this claim has yet to be recorded. The owner of a run that was presumed crashed may still
+     * report it.
+     */
     boolean awaitsEndOf(Claim claim) {
         return claim.isSameAs(running) || claim.isSameAs(crashed);
     }
 
-    /** The state after a run has ended. A retry that another instance has begun meanwhile goes on. */
+    /** Returns the state after a run has ended. A retry that another instance has started in the meantime continues. */
     JobState after(Claim claim, JobRun run, JobSettings settings) {
         Outcome outcome = run.outcome();
         JobState moved = movedPast(claim, run, settings);
@@ -101,7 +105,7 @@ record JobState(
         boolean isCron = claim.schedule().startsWith(Claim.CRON);
         Instant cursor = tick;
         if (isCron && settings.catchUp() == 0) {
-            // Skips the ticks that a punctual run of this length would have overlapped
+            // Skip the ticks that an on-time run of this duration would have overlapped
             cursor = tick.plus(duration);
         } else if (claim.schedule().startsWith(Claim.FIXED_DELAY)) {
             cursor = run.startedAt().plus(duration);

@@ -5,15 +5,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job, as this instance has last read it from the store. All times are by the clock of the store.
+ * The status of a job, as last read from the store by this instance. All times refer to the store's clock.
  *
- * @param name the name of its lock, and the key in brackets if it has one
- * @param schedules for people
- * @param running the present run on any instance; null if there is none
- * @param nextRun null if no further tick follows. With a fixed delay it is the earliest possible time while the job is running.
- * @param lastSuccess the end of the last successful run on any instance; null if there was none
+ * @param name the name of the job's lock, followed by the key in brackets if it has one
+ * @param schedules human-readable descriptions of the schedules
+ * @param running the current run on any instance, or null if there is none
+ * @param nextRun the time of the next run, or null if there are no further ticks. For a running job with a fixed delay,
+ *     this is the earliest possible time
+ * @param lastSuccess the end of the last successful run on any instance, or null if there was none
  * @param failures the number of runs that have failed or crashed since then
- * @param overdue whether a tick has had no run for more than a minute. While the job is running, that counts only after its maximum hold.
+ * @param overdue whether a tick has been due for more than a minute without a run. While the job is running, this
+ *     applies only after its maximum hold
  */
 public record JobStatus(
         String name,

@@ -7,36 +7,38 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the state and the history of each job for all instances. Its compare-and-set decides which instance runs a tick.
+ * Stores the state and history of each job for all instances. Its compare-and-set operation decides which instance runs
+ * a tick.
  *
- * <p>Threads: any. Blocking: until the store has answered, or a timeout of its own. Failure: an unchecked exception is thrown, and each change may
- * be written then, also later. Duplicates and order: a change is written at most once, because its version is new. Time: ticks follow the clock of
- * the store, so the clocks of the instances do not matter.
+ * <p>Implementations must be thread-safe. Calls block until the store responds or an implementation-specific timeout
+ * expires. On failure they throw an unchecked exception, and any of the changes may still have been written or be
+ * written later. A change is written at most once, because its version is new. Ticks follow the store's clock, so the
+ * clocks of the instances do not matter.
  */
 public interface JobStore {
 
-    /** A history is cut after so many characters. All stored texts are ASCII. */
+    /** The number of characters after which a history is truncated. All stored text is ASCII. */
     int HISTORY_LENGTH = 5_000;
 
-    /** The state of a job. Each change has a higher version, and version 0 stands for a job that is not stored. */
+    /** The state of a job. Each change has a higher version, and version 0 denotes a job that is not stored. */
     record Row(long version, String state) {}
 
     /**
-     * The answer to a read.
+     * The result of a read.
      *
-     * @param now the time of the store during the call
-     * @param rows by the name of the job; a job that is not stored has none
+     * @param now the store's time during the call
+     * @param rows the rows by job name; a job that is not stored has no entry
      */
     record Rows(Instant now, Map<String, Row> rows) {}
 
     /**
-     * Replaces the row of a job, if it has the expected version.
+     * Replaces the row of a job if it has the expected version.
      *
-     * @param history goes before the stored history in the same atomic step; may be empty
+     * @param history prepended to the stored history in the same atomic operation; may be empty
      */
     record Change(String job, long expected, Row next, String history) {
 
-        /** {@return the history after this change, cut to its maximum length} */
+        /** {@return the history after this change, truncated to its maximum length} */
         public String prependTo(String stored) {
             String all = history + stored;
             return all.substring(0, Math.min(all.length(), HISTORY_LENGTH));
@@ -46,13 +48,19 @@ public interface JobStore {
     /** Reads the rows of one or more jobs. */
     Rows read(List<String> jobs);
 
-    /** Returns the jobs whose change was written. The list has at least one change, and at most one for each job. */
+    /**
+     * Applies the changes, and returns the jobs whose change was written. The list contains at least one change, and at
+     * most one for each job.
+     */
     Set<String> replace(List<Change> changes);
 
-    /** Returns the histories of one or more jobs. A job that is not stored has none. */
+    /** Returns the histories of one or more jobs. A job that is not stored has no entry. */
     Map<String, String> histories(List<String> jobs);
 
-    /** Returns why other instances do not see these rows now, with the remedy; null if they do, or if there are none. Does not block. */
+    /**
+     * Returns a warning, including the remedy, if other instances currently cannot see these rows. Returns null if they
+     * can, or if there are no other instances. Does not block.
+     */
     default @Nullable String warning() {
         return null;
     }

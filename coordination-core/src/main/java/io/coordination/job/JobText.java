@@ -16,12 +16,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * The stored form of states and histories: lines of ASCII words, with times and durations in milliseconds. A later release may add lines, and words at
- * the end of a line.
+ * The storage format of states and histories: lines of ASCII words, with times and durations in milliseconds. A later
+ * version may add lines, and may append words to a line.
  */
 final class JobText {
 
-    /** The number of runs in a history. Each line is short enough for them to fit into {@link JobStore#HISTORY_LENGTH}. */
+    /**
+     * The number of runs in a history. Lines are short enough for this many to fit into
+     * {@link JobStore#HISTORY_LENGTH}.
+     */
     static final int HISTORY_SIZE = 20;
 
     private static final int LONGEST_INSTANCE = 70;
@@ -43,7 +46,7 @@ final class JobText {
         return text + line("running", state.running()) + line("crashed", state.crashed());
     }
 
-    /** A damaged state counts as none, so that the job goes on. */
+    /** Parses a stored state. A corrupt state is treated as empty, so that the job keeps running. */
     static JobState state(String job, JobStore.@Nullable Row row) {
         if (row == null) {
             return JobState.EMPTY;
@@ -54,7 +57,7 @@ final class JobText {
                     .map(line -> line.split(" ", -1))
                     .collect(Collectors.groupingBy(words -> words[0])));
         } catch (IllegalArgumentException | IndexOutOfBoundsException | NoSuchElementException damaged) {
-            log.warn("The stored state of the job {} cannot be read, and is replaced: {}", job, damaged.toString());
+            log.warn("The stored state of the job {} cannot be read and will be replaced: {}", job, damaged.toString());
             return JobState.EMPTY;
         }
     }
@@ -114,7 +117,10 @@ final class JobText {
                 word(Objects.requireNonNullElse(run.failure(), ""), LONGEST_FAILURE));
     }
 
-    /** The latest run comes first. Leaves out the last line if the store has cut it, and lines that this release cannot read. */
+    /**
+     * Parses a history, latest run first. Skips the last line if the store has truncated it, and any lines that this
+     * version cannot parse.
+     */
     static List<JobRun> history(String text) {
         return text.substring(0, text.lastIndexOf('\n') + 1)
                 .lines()
@@ -151,7 +157,7 @@ final class JobText {
                 .collect(Collectors.joining(" ", "", "\n"));
     }
 
-    /** For texts that only people read. Keeps the end, which tells instances and classes apart. */
+    /** Shortens informational text to one word. Keeps the end, which is what distinguishes instance and class names. */
     private static String word(String text, int longest) {
         return text.substring(Math.max(0, text.length() - longest)).replaceAll("[^!-~]", "?");
     }

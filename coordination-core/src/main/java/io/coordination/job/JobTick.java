@@ -3,20 +3,21 @@ package io.coordination.job;
 import java.time.Instant;
 
 /**
- * The tick that a run is for.
+ * The tick to which a run belongs.
  *
- * @param time when the run was due, by the clock of the store. A retry has the time of the run that has crashed.
- * @param attempt 1, and one more for each retry after a crash
+ * @param time the time at which the run was due, according to the store's clock. A retry has the time of the crashed
+ *     run
+ * @param attempt the attempt number, starting at 1 and incremented for each retry after a crash
  */
 public record JobTick(Instant time, Cause cause, int attempt) {
 
-    /** Why a job runs. */
+    /** The reason why a job runs. */
     public enum Cause {
-        /** The tick is the present one. */
+        /** The tick is the current one. */
         SCHEDULE,
-        /** The tick was missed, and is made up. */
+        /** The tick was missed and is being caught up on. */
         CATCH_UP,
-        /** An operator or the application has asked for a run. */
+        /** An operator or the application requested the run. */
         MANUAL
     }
 }

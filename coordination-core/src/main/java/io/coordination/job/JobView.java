@@ -5,7 +5,10 @@ import io.coordination.job.JobStore.Row;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The row of a job as one instance knows it, and for how long it has not changed. Pure, and not safe for threads. */
+/**
+ * One instance's view of a job's row, including how long the row has remained unchanged. Performs no I/O and is not
+ * thread-safe.
+ */
 final class JobView {
 
     private final String job;
@@ -27,8 +30,8 @@ final class JobView {
     }
 
     /**
-     * Silence counts only while this instance reads the row regularly. During an outage or a pause of all processes, the owner of a run could not write
-     * either.
+     * Time without a change counts only while this instance reads the row regularly. During an outage or a pause of all
+     * processes, the owner of a run could not have written either.
      */
     void read(@Nullable Row row, Now now) {
         long stored = row == null ? 0 : row.version();
@@ -47,13 +50,13 @@ final class JobView {
         return silence >= lease;
     }
 
-    /** Versions follow the clock, so that they rise also after the store has lost the row. */
+    /** Versions are derived from the clock, so that they keep increasing even if the store loses the row. */
     Change change(JobState next, String history, Now now) {
         long nextVersion = Math.max(version + 1, now.time().toEpochMilli());
         return new Change(job, version, new Row(nextVersion, JobText.of(next)), history);
     }
 
-    /** Goes on with a state that the store does not have. No change can be written on top of it. */
+    /** Continues with a state that is not in the store. No change can be written on top of it. */
     void assume(JobState assumed) {
         state = assumed;
         version = -1;

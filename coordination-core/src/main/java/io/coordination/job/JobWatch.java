@@ -14,26 +14,28 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * One job in one instance: a pure state machine. Time comes in with each step, and writes and calls of the job go out. One step at a time.
+ * A pure state machine for one job on one instance. Each step receives the current time, and returns writes and job
+ * calls as effects. Steps must not run concurrently.
  *
- * <p>An instance runs a tick only after its compare-and-set has stored a claim, and no claim is made while another one is stored. The owner rewrites
- * the row three times in each lease. If the row stays the same for a lease, any instance records the run as crashed.
+ * <p>An instance runs a tick only after its compare-and-set has stored a claim, and no claim is made while another one
+ * is stored. The owner rewrites the row three times per lease. If the row remains unchanged for a full lease, any
+ * instance may record the run as crashed.
  */
 final class JobWatch {
 
-    /** A cron tick is not missed because of a shorter outage. */
+    /** An outage shorter than this does not cause a cron tick to be missed. */
     private static final Duration GRACE = Duration.ofSeconds(2);
 
     private static final long LONGEST_OUTAGE_PAUSE = Duration.ofSeconds(1).toNanos();
     private static final Logger log = SanitizingLogger.named("io.coordination.job");
 
-    /** An action that a step asks for. */
+    /** An action requested by a step. */
     sealed interface Effect {}
 
-    /** Write a change, and report the answer with {@link #written} or {@link #unreachable}. */
+    /** Write a change, and report the result with {@link #written} or {@link #unreachable}. */
     record Write(Change change) implements Effect {}
 
-    /** Call the job. The call goes on with {@link #claim}, {@link #dismiss} or {@link #decline}. */
+    /** Call the job. The call continues with {@link #claim}, {@link #dismiss} or {@link #decline}. */
     record Dispatch(Runnable dispatcher) implements Effect {}
 
     private enum Phase {
@@ -55,13 +57,13 @@ final class JobWatch {
 
     private Phase phase = Phase.IDLE;
 
-    /** Stays after the phase RUNNING until the store has its end. */
+    /** The local run. Retained after the RUNNING phase until its end has been stored. */
     private @Nullable OwnRun own;
 
     private long claims;
     private long lookAt;
 
-    /** Whether the row is the latest write of this instance, or was read for the present step. */
+    /** Whether the row is this instance's latest write, or was read for the current step. */
     private boolean isFresh;
 
     private boolean isStoreAway;
@@ -78,14 +80,14 @@ final class JobWatch {
         this.backoff = new Backoff(heartbeat);
     }
 
-    // ---- steps of the worker
+    // ---- Worker steps
 
-    /** When the next {@link #step} is wanted, on the monotonic clock. */
+    /** Returns the time of the next {@link #step} on the monotonic clock. */
     long lookAt() {
         return phase == Phase.CLAIMING ? Alarm.NEVER : lookAt;
     }
 
-    /** Asks for a step after a new read. A run goes on with its own write. */
+    /** Requests a new read followed by a step. Has no effect during a run, which continues from its own last write. */
     void refresh(Now now) {
         if (phase != Phase.RUNNING) {
             isFresh = false;
@@ -97,7 +99,10 @@ final class JobWatch {
         return !isFresh;
     }
 
-    /** Changes with each claim. The answer to a read or write that was sent before a claim is outdated, and must not be reported. */
+    /**
+     * Returns a counter that changes with each claim. The result of a read or write sent before a claim is stale and
+     * must not be reported.
+     */
     long claims() {
         return claims;
     }
@@ -142,7 +147,7 @@ final class JobWatch {
         return prepared.equals(state) ? dispatchIfDue(state, now) : write(prepared, "", now);
     }
 
-    /** A run that was taken for crashed claims the job again, unless another one has begun. */
+    /** A run that was presumed crashed reclaims the job, unless another run has started. */
     private @Nullable Effect sendHeartbeat(OwnRun run, JobState state, Now now) {
         lookAt = now.nanos() + heartbeat;
         if (run.sendsHeartbeats(now)
@@ -156,16 +161,16 @@ final class JobWatch {
     private @Nullable Effect watch(Claim running, JobState state, Now now) {
         JobState lingering = state.withLingeringLock(now.time().plus(settings.lease()));
         if (running.owner().equals(owner)) {
-            // The store has written a claim, but this instance has not learned that in time
+            // The claim was stored, but this instance did not receive the confirmation in time
             return write(lingering.withRunning(null), "", now);
         }
         if (view.isSilentForALease()) {
             log.warn(
-                    "The instance {} has fallen silent while it ran the job {}. The run counts as crashed.",
+                    "The instance {} stopped responding while running the job {}." + " The run counts as crashed.",
                     running.instance(),
                     name);
             JobRun crash = running.run(now.time(), Outcome.CRASHED, null);
-            // An instance that is only paused may still take the lock, and run
+            // An instance that is only paused may still acquire the lock and run the job
             lingering = lingering.withLingeringLock(now.time().plus(running.maximumHold()));
             return write(lingering.after(running, crash, settings), JobText.of(crash), now);
         }
@@ -205,7 +210,7 @@ final class JobWatch {
         return new Write(view.change(next, history, now));
     }
 
-    /** The store has not answered a read or a write. */
+    /** Called when the store did not respond to a read or write. */
     @Nullable
     Effect unreachable(Now now) {
         noteOutage(now);
@@ -236,19 +241,22 @@ final class JobWatch {
         timetable.missUntil(now.time().minus(GRACE));
         if (!skipped.isAfter(now.time().minus(GRACE))) {
             log.warn(
-                    "The job {} was skipped at {}: the store does not answer. Set catchUp to make up such ticks.",
+                    "The job {} was skipped at {}: the store is not responding." + " Set catchUp to run such ticks later.",
                     name,
                     skipped);
         }
     }
 
-    // ---- steps of a call
+    // ---- Steps of a job call
 
     boolean isDue(Now now) {
         return due(view.state(), now) != null;
     }
 
-    /** Returns the change that claims the oldest due tick, whose answer goes to one of the two next methods; null if no tick is due. */
+    /**
+     * Returns the change that claims the oldest due tick, or null if no tick is due. The result of the write must be
+     * passed to {@link #onClaimResponse} or {@link #onClaimFailure}.
+     */
     @Nullable
     Change claim(Hold hold, Now now) {
         Due due = due(view.state(), now);
@@ -262,12 +270,15 @@ final class JobWatch {
         return view.change(view.state().withRunning(claim), "", now);
     }
 
-    /** Whether the last call of the store has failed. A claim then fails without a call, which would block a thread of the application. */
+    /**
+     * Whether the last store call failed. If so, a claim fails without calling the store, which would block an
+     * application thread.
+     */
     boolean isStoreAway() {
         return isStoreAway;
     }
 
-    /** Returns the tick to run; null if another instance was first. */
+    /** Returns the tick to run, or null if another instance claimed it first. */
     @Nullable
     JobTick claimAnswered(Change change, boolean isWritten, Now now) {
         if (!isWritten) {
@@ -281,7 +292,7 @@ final class JobWatch {
         return begin();
     }
 
-    /** Returns the tick to run without a claim; null if the job waits for the store. */
+    /** Returns the tick to run without a claim, or null if the job has to wait for the store. */
     @Nullable
     JobTick claimUnanswered(Now now) {
         noteOutage(now);
@@ -304,16 +315,16 @@ final class JobWatch {
         return tick;
     }
 
-    /** The call ends because no tick is due any more. */
+    /** Ends the call because no tick is due any longer. */
     void dismiss(Now now) {
         phase = Phase.IDLE;
         refresh(now);
     }
 
-    /** The call ends without a claim, although a tick is due. */
+    /** Ends the call without a claim, although a tick is due. */
     void decline(Ending reason, Now now) {
         if (requestedAt != null) {
-            log.warn("The job {} was not started on request: this instance does not run it now.", name);
+            log.warn("The job {} was not started on request: this instance is currently not running that job.", name);
             requestedAt = null;
         }
         timetable.missUntil(now.time());
@@ -330,7 +341,10 @@ final class JobWatch {
         backoff.reset();
     }
 
-    /** The tick is claimed, but the job has not got its lock. In a store that is not shared, another instance may be running the same tick. */
+    /**
+     * Called when the tick was claimed but the job did not acquire its lock. If the store is not shared, another
+     * instance may be running the same tick.
+     */
     void refused(Ending reason, @Nullable String storeWarning, Now now) {
         OwnRun run = finish(now);
         if (reason == NotRun.LOCK_BUSY && (storeWarning != null || run.isSkippedByBusyLock(view.state(), now))) {
@@ -350,16 +364,16 @@ final class JobWatch {
         return Objects.requireNonNull(own);
     }
 
-    // ---- operators
+    // ---- Operator actions
 
-    /** Asks for a run outside of the schedules. */
+    /** Requests a run outside the schedules. */
     void request(Now now) {
         requestedAt = now.nanos();
         backoff.reset();
         refresh(now);
     }
 
-    /** Whether a run of this instance goes on, or its end is not stored yet. */
+    /** Whether a local run is in progress or its end has not been stored yet. */
     boolean hasOwnRun() {
         return own != null;
     }
@@ -368,7 +382,7 @@ final class JobWatch {
         return timetable.isEmpty() && own == null && phase == Phase.IDLE;
     }
 
-    /** Whether a call waits for a thread. */
+    /** Whether a call is waiting for a thread. */
     boolean isDispatched() {
         return phase == Phase.DISPATCHED;
     }

@@ -30,17 +30,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Runs the {@link JobWatch} of all jobs of an instance. The jobs that are due together share one read and one write. Its monitor guards all watches, and
- * is never held during a call of the store or of a job.
+ * Drives the {@link JobWatch} of every job on an instance. Jobs that are due at the same time share one read and one
+ * write. This object's monitor guards all watches, and is never held while calling the store or a job.
  */
 final class JobWorker {
 
-    /** All jobs are read at least so often, which corrects the estimate of the store's clock. */
+    /** All jobs are read at least this often, which also corrects the estimate of the store's clock. */
     private static final long REFRESH = Duration.ofMinutes(5).toNanos();
 
     private static final Logger log = SanitizingLogger.named("io.coordination.job");
 
-    /** A job in one round, with its number of claims at the beginning. */
+    /** A job in one round, with its claim count at the start of the round. */
     private record Look(JobWatch job, long claims) {
 
         boolean isCurrent() {
@@ -53,7 +53,7 @@ final class JobWorker {
 
     private final TimeSource time;
     private final SerialTask task;
-    private final Outage outage = new Outage("The scheduling of jobs", "store", log);
+    private final Outage outage = new Outage("Job scheduling", "store", log);
     private final Map<JobWatch, CompletableFuture<@Nullable Void>> unwrittenEnds = new LinkedHashMap<>();
     private final AtomicReference<@Nullable JobStore> store = new AtomicReference<>();
     private long refreshAt;
@@ -63,7 +63,7 @@ final class JobWorker {
     JobWorker(Executor executor, TimeSource time, Scheduler scheduler) {
         this.time = time;
         this.clock = new StoreClock(time.now());
-        this.task = new SerialTask("The scheduling of jobs", this::round, executor, time, scheduler);
+        this.task = new SerialTask("Job scheduling", this::round, executor, time, scheduler);
     }
 
     void open(Supplier<JobStore> stores) {
@@ -73,17 +73,17 @@ final class JobWorker {
     }
 
     JobStore store() {
-        return Objects.requireNonNull(store.get(), "The store is opened with the first job.");
+        return Objects.requireNonNull(store.get(), "The store is not available until the first job has been added.");
     }
 
-    /** Reads or changes the watches, without asking for a round. */
+    /** Reads or changes the watches without requesting a round. */
     <T extends @Nullable Object> T locked(Function<Now, T> action) {
         synchronized (this) {
             return action.apply(clock.at(time.nanos()));
         }
     }
 
-    /** Changes the watches, and asks for a round. */
+    /** Changes the watches and requests a round. */
     void change(Consumer<Now> action) {
         synchronized (this) {
             action.accept(clock.at(time.nanos()));
@@ -93,12 +93,15 @@ final class JobWorker {
         }
     }
 
-    /** While it is stopped, only runs that have begun use the store. The caller holds the monitor. */
+    /** While the worker is stopped, only runs in progress use the store. The caller must hold the monitor. */
     void setStopped(boolean value) {
         isStopped = value;
     }
 
-    /** Stops for good. The end of a run gets one more attempt, so that no thread outlives the application. The caller holds the monitor. */
+    /**
+     * Stops permanently. Storing the end of a run is attempted only once more, so that no thread outlives the
+     * application. The caller must hold the monitor.
+     */
     void close() {
         isStopped = true;
         isClosed = true;
@@ -108,7 +111,10 @@ final class JobWorker {
         return isStopped;
     }
 
-    /** Completes when the store has the end of the job's last run, or has failed to take it. The caller holds the monitor. */
+    /**
+     * Returns a future that completes when the end of the job's last run has been stored, or storing it has failed. The
+     * caller must hold the monitor.
+     */
     CompletableFuture<@Nullable Void> whenWritten(JobWatch job) {
         return job.hasUnwrittenEnd()
                 ? unwrittenEnds.computeIfAbsent(job, key -> new CompletableFuture<>())
@@ -147,7 +153,7 @@ final class JobWorker {
             refreshAt = now.nanos() + REFRESH;
             jobs.values().forEach(job -> job.refresh(now));
         }
-        // Each instance takes its jobs in a random order of its own, so that few compete for the same one
+        // Each instance processes its jobs in its own random order, to reduce contention for the same job
         return active().filter(job -> job.lookAt() <= now.nanos())
                 .sorted(Comparator.comparing(job -> job.owner))
                 .map(job -> new Look(job, job.claims()))
@@ -162,7 +168,7 @@ final class JobWorker {
         return isClosed && job.hasUnwrittenEnd() && job.isStoreAway();
     }
 
-    /** Returns whether the store has answered. */
+    /** Returns whether the store responded. */
     private boolean read(List<Look> unread, List<Look> due, List<Runnable> calls) {
         long sentAt = time.nanos();
         Rows answer;

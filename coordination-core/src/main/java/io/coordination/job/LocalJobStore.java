@@ -12,25 +12,24 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps jobs in the memory of this process, until it ends. */
+/** Stores jobs in memory for the lifetime of this process. */
 public final class LocalJobStore implements JobStore {
 
-    /** The first part of a warning, for an application with several instances. */
+    /** The first part of the warning for an application with several instances. */
     public static final String CONSEQUENCES =
-            "Each instance schedules its jobs alone, so a job without a minimumHold may run once on each instance for the same tick."
-                    + " No other instance retries a crashed run, and the history and missed ticks are forgotten at a restart.";
+            "Each instance schedules its jobs independently, so a job without a minimumHold may run" + " once on each instance for the same tick. No other instance retries a crashed run, and" + " the history and missed ticks are lost on restart.";
 
     private final TimeSource time;
     private final @Nullable String warning;
     private final Map<String, Row> rows = new HashMap<>();
     private final Map<String, String> histories = new HashMap<>();
 
-    /** Ticks follow the wall clock of {@code time}. */
+    /** Creates a store whose ticks follow the wall clock of {@code time}. */
     public LocalJobStore(TimeSource time) {
         this(time, null);
     }
 
-    /** For an application whose instances share their locks, but not their jobs. */
+    /** Creates a store for an application whose instances share their locks but not their jobs. */
     public LocalJobStore(TimeSource time, @Nullable String warning) {
         this.time = time;
         this.warning = warning;

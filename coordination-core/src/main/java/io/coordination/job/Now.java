@@ -4,16 +4,17 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * One moment on two clocks.
+ * One point in time on two clocks.
  *
  * @param nanos the monotonic clock of this process
- * @param time the clock of the store, in whole milliseconds. After a read, it is ahead of it by at most the time that the request took to arrive.
+ * @param time the store's clock, in whole milliseconds. After a read, it is ahead of the actual store clock by at most
+ *     the time that the request took to arrive
  */
 record Now(long nanos, Instant time) {
 
     private static final Duration FAR = Duration.ofDays(1);
 
-    /** A time that is far ahead becomes an earlier one, which is enough for timers. */
+    /** Converts a time to the monotonic clock. Times far in the future are capped, which is sufficient for timers. */
     long nanosAt(Instant later) {
         return nanos + (later.isAfter(time.plus(FAR)) ? FAR : Duration.between(time, later)).toNanos();
     }

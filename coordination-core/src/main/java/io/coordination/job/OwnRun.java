@@ -4,7 +4,7 @@ import io.coordination.job.JobRun.Outcome;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** A claim of this instance, from its beginning until the store has its end. Pure, and not safe for threads. */
+/** A claim of this instance, from its start until its end has been stored. Performs no I/O and is not thread-safe. */
 final class OwnRun {
 
     final Claim claim;
@@ -15,7 +15,7 @@ final class OwnRun {
     private boolean mayHaveLocked;
     private boolean hasEnded;
 
-    /** Null while it runs, and if the tick stays due. */
+    /** The result, or null while the job is running and if the tick remains due. */
     private @Nullable JobRun result;
 
     OwnRun(Claim claim, JobSettings settings, Hold hold, Now now) {
@@ -25,7 +25,7 @@ final class OwnRun {
         this.beganAt = now.nanos();
     }
 
-    /** Whether this instance still tells the others that the run goes on. */
+    /** Whether this instance still sends heartbeats for the run. */
     boolean sendsHeartbeats(Now now) {
         return !hold.endsRun() || now.nanos() - beganAt < hold.maximum().toNanos();
     }
@@ -38,7 +38,7 @@ final class OwnRun {
         hasEnded = true;
     }
 
-    /** Gives the tick back without a run. */
+    /** Releases the tick without running the job. */
     void withdraw(Ending reason) {
         mayHaveLocked = reason != Ending.NotRun.LOCK_BUSY;
         hasEnded = true;
@@ -48,7 +48,10 @@ final class OwnRun {
         return hasEnded;
     }
 
-    /** Whether a busy lock ends the tick. It may be held by an instance of release 0.2 that runs the same tick. */
+    /**
+     * Whether a busy lock causes the tick to be skipped. The lock may be held by an instance of version 0.2 that is
+     * running the same tick.
+     */
     boolean isSkippedByBusyLock(JobState state, Now now) {
         JobTick tick = claim.tick();
         if (tick.attempt() > 1 || tick.cause() == JobTick.Cause.CATCH_UP) {
@@ -59,9 +62,9 @@ final class OwnRun {
                 || (claim.schedule().startsWith(Claim.CRON) && !settings.waitsForLock() && !mayBeLeftOver);
     }
 
-    /** Whether the store still lacks the end. */
+    /** Whether the end of the run is still missing from the given state. */
     boolean isOpenIn(JobState state) {
-        // The state of a crash may be this end itself
+        // A recorded crash may be this very outcome
         boolean replacesCrash = result != null && result.outcome() != Outcome.CRASHED;
         return replacesCrash ? state.awaitsEndOf(claim) : claim.isSameAs(state.running());
     }
@@ -75,7 +78,7 @@ final class OwnRun {
         return mayHaveLocked ? next.withLingeringLock(now.time().plus(settings.lease())) : next;
     }
 
-    /** The line that {@link #endIn} adds to the history; empty if there is none. */
+    /** Returns the history line that accompanies {@link #recordEndIn}, or an empty string if there is none. */
     String history(JobState state) {
         if (result == null) {
             return "";

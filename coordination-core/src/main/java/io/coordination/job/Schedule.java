@@ -9,19 +9,22 @@ import org.jspecify.annotations.Nullable;
 /** The times at which a job is due. */
 public sealed interface Schedule {
 
-    /** The shortest period or delay. */
+    /** The minimum period or delay. */
     Duration SHORTEST = Duration.ofMillis(1);
 
-    /** The longest period or delay. */
+    /** The maximum period or delay. */
     Duration LONGEST = Duration.ofDays(365);
 
-    /** {@return the schedule for people, such as {@code cron 0 0 * * * *}} Instances with the same text share their ticks. */
+    /**
+     * {@return a human-readable form of the schedule, such as {@code cron 0 0 * * * *}} Instances with the same text
+     * share their ticks.
+     */
     String text();
 
     /**
-     * Times that are the same for all instances.
+     * A schedule whose times are the same on all instances.
      *
-     * @param next returns the first time after its argument, in whole milliseconds; null if there is none
+     * @param next returns the first time after its argument, in whole milliseconds, or null if there is none
      */
     record Cron(String expression, Function<Instant, @Nullable Instant> next) implements Schedule {
 
@@ -31,7 +34,7 @@ public sealed interface Schedule {
         }
     }
 
-    /** One tick for each period. */
+    /** A schedule with one tick per period. */
     record FixedRate(Duration period) implements Schedule {
 
         public FixedRate {
@@ -44,7 +47,7 @@ public sealed interface Schedule {
         }
     }
 
-    /** A tick follows the end of the last run after a delay. */
+    /** A schedule whose next tick is a fixed delay after the end of the last run. */
     record FixedDelay(Duration delay) implements Schedule {
 
         public FixedDelay {

@@ -6,52 +6,60 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The scheduled jobs of this instance, as applications and operators see them. Safe for any thread. */
+/** Gives applications and operators access to the scheduled jobs of this instance. Thread-safe. */
 public interface ScheduledJobs {
 
-    /** {@return the tick for which the calling thread runs a job} It is empty in a direct call. A Mono or Flux has it in its context, under its class. */
+    /**
+     * {@return the tick of the job that is running on the calling thread} The result is empty if the job method was
+     * called directly. For a Mono or Flux, the tick is in the Reactor context, keyed by its class.
+     */
     Optional<JobTick> currentTick();
 
     /** {@return the names of all jobs, sorted} Does not block. */
     List<String> names();
 
-    /** {@return the job as this instance has last read it; empty if it has no job of this name} Does not block. */
+    /** {@return the status that this instance last read, or empty if it has no job with this name} Does not block. */
     Optional<JobStatus> status(String job);
 
     /**
-     * {@return all jobs, sorted by name} Reads the store, and blocks until it has answered.
+     * {@return the status of all jobs, sorted by name} Reads from the store and blocks until it responds.
      *
-     * @throws RuntimeException if the store does not answer
+     * @throws RuntimeException if the store does not respond
      */
     List<JobStatus> statuses();
 
     /**
-     * {@return the last 20 runs of each job on all instances, the latest first} Reads the store, and blocks until it has answered.
+     * {@return the last 20 runs of each job on all instances, latest first} Reads from the store and blocks until it
+     * responds.
      *
-     * @throws RuntimeException if the store does not answer
+     * @throws RuntimeException if the store does not respond
      */
     default Map<String, List<JobRun>> histories() {
         return histories(names());
     }
 
     /**
-     * {@return the {@linkplain #histories() histories} of some jobs} It has no entry for a name of which this instance has no job.
+     * {@return the {@linkplain #histories() histories} of the given jobs} Names that do not match a job of this
+     * instance are omitted.
      *
-     * @throws RuntimeException if the store does not answer
+     * @throws RuntimeException if the store does not respond
      */
     Map<String, List<JobRun>> histories(Collection<String> jobs);
 
     /**
-     * Asks for one run on this instance, outside of the schedules, and returns at once. The run begins when no other one is going on and the scheduler
-     * has a free thread. Requests before that share it. A {@code @LeaderOnly} job runs only if this instance is the leader.
+     * Requests one run on this instance outside the schedules, and returns immediately. The run starts when no other
+     * run is in progress and the scheduler has a free thread. Requests made before it starts are coalesced. A
+     * {@code @LeaderOnly} job runs only if this instance is the leader.
      *
-     * @throws IllegalArgumentException if this instance has no job of this name
+     * @throws IllegalArgumentException if this instance has no job with this name
      */
     void runNow(String job);
 
-    /** {@return why each instance keeps its ticks and its history to itself, with the remedy} Does not block. */
+    /**
+     * {@return a warning, including the remedy, if the instances do not share their ticks and history} Does not block.
+     */
     Optional<String> warning();
 
-    /** Tells the listener the name of each present and later job, on any thread and possibly more than once. */
+    /** Notifies the listener of the name of each current and future job, on any thread and possibly more than once. */
     void onJob(Consumer<String> listener);
 }

@@ -5,10 +5,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** Estimates the time of the store from its answers. Before the first one, it goes by the wall clock of this machine. Not safe for threads. */
+/**
+ * Estimates the store's time from its responses. Until the first response, it uses the wall clock of this machine. Not
+ * thread-safe.
+ */
 final class StoreClock {
 
-    /** The time of the store when the monotonic clock was at zero. */
+    /** The store's time at which the monotonic clock was zero. */
     private Instant origin;
 
     private boolean isKnown;
@@ -18,7 +21,10 @@ final class StoreClock {
         origin = Instant.EPOCH.plus(start.micros(), ChronoUnit.MICROS).minusNanos(start.nanos());
     }
 
-    /** Moves an earlier estimate only as far as this answer demands, so that one slow answer does not delay the next tick. */
+    /**
+     * Adjusts the previous estimate only as far as this response requires, so that one slow response does not delay the
+     * next tick.
+     */
     void answered(Instant storeTime, long sentAt, long receivedAt) {
         Instant earliest = storeTime.minusNanos(receivedAt);
         origin = isKnown ? Now.earlier(Now.later(origin, earliest), storeTime.minusNanos(sentAt)) : earliest;

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the ticks of a schedule that follow a time. */
+/** Finds the ticks of a schedule after a given time. */
 final class Ticks {
 
     private final Function<Instant, @Nullable Instant> next;
@@ -32,17 +32,20 @@ final class Ticks {
                 first.minusMillis(1));
     }
 
-    /** Returns {@link Instant#MAX} if there is none. */
+    /** Returns the first tick, or {@link Instant#MAX} if there is none. */
     Instant first() {
         return firstAfter(after);
     }
 
-    /** Returns {@link Instant#MAX} if there is none. */
+    /** Returns the first tick after the given time, or {@link Instant#MAX} if there is none. */
     Instant firstAfter(Instant time) {
         return Objects.requireNonNullElse(next.apply(Now.later(after, time)), Instant.MAX);
     }
 
-    /** The last ticks up to a time, oldest first. It searches backwards in growing windows: a job may have missed millions of ticks. */
+    /**
+     * Returns the last ticks up to the given time, oldest first. Searches backwards in growing windows, because a job
+     * may have missed millions of ticks.
+     */
     List<Instant> latest(int count, Instant until) {
         if (first().isAfter(until)) {
             return List.of();

@@ -19,13 +19,16 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
-/** The schedules that one instance has for a job, and the rules for the ticks that are due. Pure, and not safe for threads. */
+/**
+ * One instance's schedules for a job, and the rules that determine which ticks are due. Performs no I/O and is not
+ * thread-safe.
+ */
 final class Timetable {
 
-    /** Cursors of other schedules are kept for instances of another version of the application. */
+    /** Cursors of unknown schedules are retained for instances that run another version of the application. */
     private static final int MAXIMUM_OTHER_CURSORS = 16;
 
-    /** A cursor that is further ahead comes from a wrong clock, and would stop the job. */
+    /** A cursor further in the future than this was written with a wrong clock, and would stall the job. */
     private static final Duration MAXIMUM_LEAD = Duration.ofDays(1);
 
     private static final Duration OVERDUE_AFTER = Duration.ofMinutes(1);
@@ -33,7 +36,7 @@ final class Timetable {
     /**
      * One schedule.
      *
-     * @param id the same on all instances
+     * @param id the id, which is the same on all instances
      * @param startsAt the end of the initial delay, on the monotonic clock
      * @param dispatcher calls the job on another thread
      */
@@ -81,7 +84,10 @@ final class Timetable {
         return entries.stream().map(entry -> entry.schedule.text()).toList();
     }
 
-    /** Any schedule can call the job for a tick that has none here. */
+    /**
+     * Returns the dispatcher for a tick. If this instance does not have the tick's schedule, any schedule can call the
+     * job.
+     */
     Runnable dispatcher(Due due) {
         return find(due.schedule).orElse(entries.get(0)).dispatcher;
     }
@@ -94,7 +100,10 @@ final class Timetable {
         missedUntil = Now.later(missedUntil, time);
     }
 
-    /** The first tick that this instance gives up if it misses further ones; {@link Instant#MAX} if there is none. */
+    /**
+     * Returns the first tick that this instance loses if it keeps missing ticks, or {@link Instant#MAX} if there is
+     * none.
+     */
     Instant firstLostTick(JobState state, Now now) {
         Instant after = state.running() == null
                 ? missedUntil
@@ -105,12 +114,15 @@ final class Timetable {
                 .reduce(Instant.MAX, Now::earlier);
     }
 
-    /** Before the first answer of the store, ticks were missed by a wall clock that may be ahead. */
+    /** Before the first response from the store, ticks were marked as missed using a wall clock that may be ahead. */
     void missNoneAfter(Instant time) {
         missedUntil = Now.earlier(missedUntil, time);
     }
 
-    /** The state with a cursor for each cron schedule, so that a first tick can be missed too, and without useless cursors. */
+    /**
+     * Returns the state with obsolete cursors removed and with a cursor for each cron schedule, so that a missed first
+     * tick is detected too.
+     */
     JobState prepared(JobState state, Now now) {
         Instant limit = now.time().plus(MAXIMUM_LEAD);
         Map<String, Instant> cursors = new HashMap<>(state.cursors());
@@ -126,14 +138,14 @@ final class Timetable {
             if (cursors.containsKey(entry.id)) {
                 storedOnce.add(entry.id);
             } else if (entry.schedule instanceof Cron) {
-                // If the store has lost the cursor, earlier ticks may have run
+                // If the store has lost the cursor, earlier ticks may already have run
                 cursors.put(entry.id, storedOnce.contains(entry.id) ? now.time() : now.timeAt(entry.startsAt));
             }
         }
         return state.withCursors(cursors, state.lastCronTick().isAfter(limit) ? Instant.EPOCH : state.lastCronTick());
     }
 
-    /** The oldest tick that this instance may run now; null if there is none. */
+    /** Returns the oldest tick that this instance may run now, or null if there is none. */
     @Nullable
     Due due(JobState state, Now now) {
         return entries.stream()
@@ -153,7 +165,7 @@ final class Timetable {
         if (entry.schedule instanceof FixedRate rate
                 && catchUp == 0
                 && ticks.first().isBefore(since)) {
-            // As in Spring, the periods begin with the start of the instance
+            // As in Spring, periods are counted from the start of the instance
             ticks = Ticks.every(rate.period(), since);
         }
         List<Instant> latest = ticks.latest(catchUp + 1, now.time());
@@ -163,14 +175,14 @@ final class Timetable {
         Instant last = latest.get(latest.size() - 1);
         boolean isMissed = last.isBefore(since) || !last.isAfter(missedUntil);
         if (catchUp == 0) {
-            // A period that has had no run is not over yet
+            // A fixed-rate period that has had no run yet has not ended
             return isMissed && entry.schedule instanceof Cron ? null : new JobTick(last, Cause.SCHEDULE, 1);
         }
         Instant oldest = latest.get(isMissed && latest.size() > catchUp ? 1 : 0);
         return new JobTick(oldest, isMissed || oldest.isBefore(last) ? Cause.CATCH_UP : Cause.SCHEDULE, 1);
     }
 
-    /** The earliest later time at which a further tick can be due; {@link Instant#MAX} if there is none. */
+    /** Returns the earliest future time at which another tick can be due, or {@link Instant#MAX} if there is none. */
     Instant next(JobState state, Now now) {
         Instant next = Instant.MAX;
         for (Entry entry : entries) {
@@ -202,7 +214,7 @@ final class Timetable {
                                 .isBefore(limit));
     }
 
-    /** All ticks that the store has not passed, also the missed ones. */
+    /** Returns all ticks after the stored cursor, including missed ones. */
     private static Ticks ticks(Entry entry, JobState state, Now now) {
         Instant since = now.timeAt(entry.startsAt);
         Instant cursor = state.cursors().get(entry.id);

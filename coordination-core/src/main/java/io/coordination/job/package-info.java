@@ -1,9 +1,9 @@
 /**
- * Scheduled jobs: each tick of a schedule runs on one instance, and the store remembers it.
+ * Scheduled jobs. Each tick of a schedule runs on one instance and is recorded in the store.
  *
- * <p>Applications use {@link io.coordination.job.ScheduledJobs}. Three pure classes have the rules: {@code Timetable} for the ticks that are due,
- * {@code JobState} for what is stored, and {@code JobWatch} for the steps of one instance. The {@link io.coordination.job.JobStore} is the only port
- * to the store.
+ * <p>Applications use {@link io.coordination.job.ScheduledJobs}. The rules are implemented by three pure classes:
+ * {@code Timetable} for the ticks that are due, {@code JobState} for the stored state, and {@code JobWatch} for the
+ * steps of one instance. {@link io.coordination.job.JobStore} is the only interface to the store.
  */
 @NullMarked
 package io.coordination.job;
