@@ -97,7 +97,7 @@ final class GroupView {
      * Records that a process was the leader at the given time. Returns whether this is new information about a leader
      * that is still alive.
      */
-    boolean hear(ProcessId leads, long its, long at, long now) {
+    boolean hear(ProcessId leads, long leaderTerm, long at, long now) {
         if (its < term || its == term && (leader == null || at <= Math.max(heardAt, lostAt))) {
             return false;
         }
@@ -109,7 +109,7 @@ final class GroupView {
     }
 
     /** Records that this process is the leader until {@link #ended} is called. */
-    void lead(long its, long now) {
+    void lead(long leaderTerm, long now) {
         leader = self;
         term = its;
         heardAt = now;
@@ -118,7 +118,7 @@ final class GroupView {
     }
 
     /** Records that the given term and all earlier terms have ended. */
-    void ended(long its, long now) {
+    void ended(long leaderTerm, long now) {
         if (its >= term) {
             term = its;
             leader = null;
