@@ -12,13 +12,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Connects the {@link Attempt} of a running operation with the journal. Safe for any thread. */
+/** Connects the {@link Attempt} of a running operation to the journal. Thread-safe. */
 final class RunningAttempt {
 
-    /** As many as the executor can undo. */
+    /** The maximum number of steps that the executor can roll back. */
     private static final int MAXIMUM_STEPS = 10_000;
 
-    /** No check follows a verdict that travels with its commit. So an abort must outlast any pause of an open transaction. */
+    /**
+     * A verdict that is sent together with its commit is not checked afterwards, so an abort record must outlast any
+     * pause of an open transaction.
+     */
     private static final Duration LONGEST_PAUSE = Duration.ofHours(12);
 
     final String id;
@@ -32,10 +35,10 @@ final class RunningAttempt {
     private final Map<String, BooleanSupplier> nestedOutcomes = new ConcurrentHashMap<>();
     private volatile long leaseMark;
 
-    /** The transaction that has the verdict; null if none was written in one. */
+    /** The transaction that contains the verdict; null if no verdict was written in a transaction. */
     private volatile Journal.@Nullable Transaction transaction;
 
-    /** Whether the insert of the verdict has returned. The caller may commit although it has failed. */
+    /** Whether the insert of the verdict has succeeded. The caller may commit even though the insert has failed. */
     private volatile boolean isInserted;
 
     private volatile String problem = "";
@@ -56,7 +59,11 @@ final class RunningAttempt {
         return state.rootId();
     }
 
-    /** @param hasSucceeded tells whether the step and all steps around it have succeeded */
+    /**
+     * Adds a nested step, and returns its id.
+     *
+     * @param hasSucceeded reports whether the step and all its enclosing steps have succeeded
+     */
     String addNestedStep(BooleanSupplier hasSucceeded) {
         int position = positions.incrementAndGet();
         if (position > MAXIMUM_STEPS) {
@@ -76,7 +83,7 @@ final class RunningAttempt {
         return outcome != null && outcome.getAsBoolean();
     }
 
-    /** Commits an intent. Returns null if the body may run, or else the step that has its operation id. */
+    /** Commits an intent. Returns null if the body may run, or else the step that already holds its operation id. */
     @Nullable
     String begin(Intent intent) {
         if (intent.isRoot()) {
@@ -90,7 +97,8 @@ final class RunningAttempt {
             return holder;
         }
         if (!intent.isRoot()) {
-            // A takeover reads the steps after it has committed the verdict. So one of the two sees the other's write.
+            // A takeover reads the steps after it has committed the verdict, so at least one of the two sees the
+            // other's write.
             readRoot();
         }
         if (!ask(attempt -> attempt.begins(intent.id()))) {
@@ -107,7 +115,10 @@ final class RunningAttempt {
         tell(attempt -> attempt.read(root));
     }
 
-    /** Finds out the verdict, unless that is known. Throws if the journal does not answer, or a transaction may still commit it. */
+    /**
+     * Determines the verdict unless it is already known. Throws an exception if the journal does not respond, or if a
+     * transaction may still commit the verdict.
+     */
     void learnVerdict() {
         Journal.Transaction carrier = transaction;
         if (ask(Attempt::isDecided)) {
@@ -126,19 +137,22 @@ final class RunningAttempt {
     }
 
     End success(String result) {
-        // Asked first, as the executor has a lock of its own
+        // Evaluate the outcomes before locking the state, because the executor has its own lock
         Set<String> succeeded =
                 nestedOutcomes.keySet().stream().filter(this::hasSucceeded).collect(Collectors.toSet());
         return ask(attempt -> attempt.success(result, succeeded::contains));
     }
 
-    /** Inserts the verdict in a transaction, which must not commit if this throws. */
+    /** Inserts the verdict in a transaction, which must not commit if this method throws. */
     void succeedIn(Journal.Transaction carrier, End success) {
         entrust(carrier, success);
         insert(carrier, success);
     }
 
-    /** As {@link #succeedIn}, for a transaction whose commit follows at once. Where both travel together, it holds its connection no longer for it. */
+    /**
+     * Like {@link #succeedIn}, for a transaction that commits immediately afterwards. If the verdict can be sent
+     * together with the commit, the transaction does not hold its connection any longer than usual.
+     */
     void succeedWithCommit(Journal.Transaction carrier, End success) {
         entrust(carrier, success);
         Consumer<Journal.Transaction.Commit> sent = commit -> {
@@ -169,7 +183,7 @@ final class RunningAttempt {
         isInserted = true;
     }
 
-    /** Commits the verdict on its own. It may be repeated until the attempt is decided. */
+    /** Commits the verdict separately. May be retried until the attempt is decided. */
     void succeed(End success) {
         readRootAfterPause();
         Object unused = ask(attempt -> attempt.sends(success, Attempt.Verdict.UNANSWERED));
@@ -177,7 +191,7 @@ final class RunningAttempt {
         if (verdict != null && owner.isUnbroken(leaseMark)) {
             tell(attempt -> attempt.decided(verdict.isSuccess()));
         } else if (verdict != null) {
-            // After a pause that is longer than the retention, an abort has been deleted with the root
+            // After a pause longer than the retention, an abort record would have been deleted along with the root
             readRoot();
         }
     }
@@ -193,20 +207,19 @@ final class RunningAttempt {
             readRootAfterPause();
         } catch (RuntimeException failure) {
             throw DurableOperationException.unavailable(
-                    "The operation " + operationId + " cannot commit after the end of its lease", failure);
+                    "The operation " + operationId + " cannot commit after its lease has expired", failure);
         }
         if (ask(Attempt::isTakenOver)) {
             throw refusal(null);
         }
     }
 
-    /** The exception for an attempt that is taken over, or whose verdict is unknown. */
+    /** Returns the exception for an attempt that has been taken over, or whose verdict is unknown. */
     DurableOperationException refusal(@Nullable Throwable cause) {
         return ask(Attempt::verdict) == Attempt.Verdict.ABORTED
                 ? new DurableOperationException(
                         DurableOperationException.Reason.ABORTED,
-                        "The operation " + operationId
-                                + " is undone, as this instance was taken for dead or has lost the lock. Call it again.",
+                        "The operation " + operationId + " is undone, because this instance was considered dead or has lost the lock." + " Call it again.",
                         cause)
                 : new DurableOperationException(
                         DurableOperationException.Reason.OUTCOME_UNKNOWN,
@@ -219,7 +232,7 @@ final class RunningAttempt {
         problem = Rollbacks.problem(name, failure);
     }
 
-    /** Empty unless a rollback has failed in this process. */
+    /** Returns the rollback problem, which is empty unless a rollback has failed in this process. */
     String problem() {
         return problem;
     }

@@ -9,22 +9,23 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An attempt as an instance has read it, and the rules by which that instance recovers it or answers a duplicate. Pure.
+ * An attempt as read from the journal, with the rules by which an instance recovers it or responds to a duplicate call.
+ * Performs no I/O.
  *
- * @param steps in their order; empty if the journal does not have the attempt
+ * @param steps the steps in order; empty if the journal does not contain the attempt
  */
 record StoredAttempt(List<StoredStep> steps) {
 
-    /** After so many tries in a row that have reported no end, only an operator starts another. */
+    /** After this many consecutive rollback attempts that reported no outcome, only an operator can start another. */
     static final int MAXIMUM_CRASHES = 5;
 
-    /** The answer to a call whose operation id a step has. */
+    /** The outcome for a call whose operation id is held by an existing step. */
     enum Answer {
-        /** The step has given the id up since. */
+        /** The step has since released the id. */
         FREE,
         OTHER_ARGUMENTS,
         RESULT,
-        /** The step still runs, or waits for its rollback. */
+        /** The step is still running, or is waiting for its rollback. */
         OPEN
     }
 
@@ -44,7 +45,7 @@ record StoredAttempt(List<StoredStep> steps) {
                 .orElse(null);
     }
 
-    /** Null if the attempt can still succeed. */
+    /** Returns the verdict, or null if the attempt can still succeed. */
     @Nullable
     End verdict() {
         return root().intent().isRoot() ? root().end() : null;
@@ -55,7 +56,7 @@ record StoredAttempt(List<StoredStep> steps) {
         return verdict != null && verdict.isSuccess();
     }
 
-    /** Whether the last try has failed, and the next one is not due. */
+    /** Returns whether the last rollback attempt has failed and the next one is not yet due. */
     boolean isWaiting() {
         return !root().progress().isDue();
     }
@@ -64,7 +65,7 @@ record StoredAttempt(List<StoredStep> steps) {
         return root().progress().crashes() >= MAXIMUM_CRASHES;
     }
 
-    /** The steps that are undone unless the attempt still succeeds, the last one first. */
+    /** Returns the steps to roll back unless the attempt still succeeds, in reverse order. */
     List<StoredStep> unkept() {
         List<StoredStep> unkept = new ArrayList<>(steps);
         unkept.removeIf(step -> !step.intent().hasRollback() || isKept(step));
@@ -72,7 +73,10 @@ record StoredAttempt(List<StoredStep> steps) {
         return unkept;
     }
 
-    /** The ends that must be committed before a rollback may run. A verdict comes first and alone: only after it are all steps known. */
+    /**
+     * Returns the end records that must be committed before a rollback may run. The verdict is committed first and on
+     * its own, because only then are all steps known.
+     */
     List<End> missingAborts() {
         return verdict() == null
                 ? List.of(End.abort(root().id(), ""))
@@ -88,7 +92,10 @@ record StoredAttempt(List<StoredStep> steps) {
         return locks;
     }
 
-    /** Keeps all rows. A paused owner needs its verdict, whichever it is. */
+    /**
+     * Returns the changes that close the attempt. All rows are retained, because a paused owner needs its verdict,
+     * whatever that is.
+     */
     List<Change> closing() {
         return steps.stream()
                 .map(step -> Change.closing(step.intent(), verdict()))

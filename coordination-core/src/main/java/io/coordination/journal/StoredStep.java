@@ -4,12 +4,12 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A step as the journal has it.
+ * A step as stored in the journal.
  *
- * @param intent has no rollback once the step is undone, and no arguments once it is closed
- * @param end null if none is committed
- * @param isOwnerAlive whether the lease of {@link Progress#owner} lasts, by the clock of the database
- * @param nodeId of the instance that has begun the step
+ * @param intent the step's intent, which has no rollback once the step is undone, and no arguments once it is closed
+ * @param end the end record, or {@code null} if none has been committed
+ * @param isOwnerAlive whether the lease of {@link Progress#owner} is still valid, according to the database clock
+ * @param nodeId the node id of the instance that began the step
  */
 public record StoredStep(
         Intent intent, @Nullable End end, Progress progress, boolean isOwnerAlive, String nodeId, Instant startedAt) {

@@ -8,12 +8,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A durable operation whose rollback has failed, or which an instance could not read.
  *
- * @param id for {@link DurableOperations#retry} and {@link DurableOperations#resolve}
- * @param name of the outermost operation, as is the operation id
- * @param steps the names of the steps that are still to be undone, in that order
- * @param nodeId of the instance that ran it
- * @param nextTryIn zero if a try is due or running; null if only an operator starts one
- * @param isUnknown whether it waits for an instance that knows its name and can read its arguments
+ * @param id the id to pass to {@link DurableOperations#retry} and {@link DurableOperations#resolve}
+ * @param name the name of the outermost operation, to which the operation id also belongs
+ * @param steps the names of the steps that remain to be rolled back, in rollback order
+ * @param nodeId the node id of the instance that ran the operation
+ * @param nextTryIn the time until the next attempt: zero if an attempt is due or running, {@code null} if only an
+ *     operator can start one
+ * @param isUnknown whether the operation is waiting for an instance that knows its name and can read its arguments
  */
 public record StuckOperation(
         String id,

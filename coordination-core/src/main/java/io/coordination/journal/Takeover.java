@@ -17,18 +17,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Undoes open attempts on the calling thread: takes their locks, commits the verdict, claims them, and runs their rollbacks. Each method returns an
- * empty text if the attempts are closed afterwards, and otherwise the reason why one is not. Safe for any thread.
+ * Rolls back open attempts on the calling thread: acquires their locks, commits the verdict, claims the attempts, and
+ * runs their rollbacks. Each method returns an empty string if the attempts are closed afterwards, or otherwise the
+ * reason why one is still open. Thread-safe.
  */
 final class Takeover {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
-    /** For a further lock of an attempt, or for an attempt that ends in this process. */
+    /** The maximum wait for an additional lock of an attempt, or for an attempt that is ending in this process. */
     private static final Duration HOLDERS_WAIT = Duration.ofSeconds(5);
 
     private static final Duration NEVER = Duration.ofDays(3_650);
-    private static final String BUSY = "Another instance or thread is at work on it.";
+    private static final String BUSY = "Another instance or thread is working on it.";
 
     private final JournalContext context;
     private final Owner owner;
@@ -49,12 +50,15 @@ final class Takeover {
                 null);
     }
 
-    /** Whether the calling thread acquires locks for a takeover, which need no check. */
+    /** Returns whether the calling thread is acquiring locks for a takeover. Those acquisitions need no check. */
     boolean isAcquiring() {
         return isAcquiring.get();
     }
 
-    /** Closes an attempt that has succeeded, and reports one that this instance cannot read. Returns null if it needs {@link #undoOrphan}. */
+    /**
+     * Closes an attempt that has succeeded, or reports an attempt that this instance cannot read. Returns null if the
+     * attempt needs {@link #undoOrphan}.
+     */
     @Nullable
     String closeWithoutRollback(StoredAttempt attempt) {
         if (attempt.hasSucceeded() && attempt.unkept().isEmpty()) {
@@ -69,7 +73,7 @@ final class Takeover {
         }
     }
 
-    /** Does not wait for a lock: its holder undoes the attempt. */
+    /** Rolls back an orphaned attempt. Does not wait for a busy lock, because its holder rolls the attempt back. */
     String undoOrphan(StoredAttempt attempt) throws InterruptedException {
         Map<Resource, Lease> held = new LinkedHashMap<>();
         try {
@@ -91,9 +95,10 @@ final class Takeover {
     record Unfinished(String operationId, String problem) {}
 
     /**
-     * Undoes the attempts that earlier holders of these locks have left open, whether their owners live or not. Returns null if none is left.
+     * Rolls back the attempts that earlier holders of these locks have left open, whether or not their owners are
+     * alive. Returns null if none remains open.
      *
-     * @param own attempts of the holder itself
+     * @param own the attempts of the current holder, which are skipped
      */
     @Nullable
     Unfinished undoAllUnder(Map<Resource, Lease> held, Set<String> own) throws InterruptedException {
@@ -130,7 +135,7 @@ final class Takeover {
         if (!owner.enter(id)) {
             return BUSY;
         }
-        // The claim compares with the reading that led to this takeover
+        // The claim is a compare-and-set against the progress that triggered this takeover
         Progress seen = first.root().progress();
         Map<Resource, Lease> held = new LinkedHashMap<>(given);
         try {
@@ -149,7 +154,8 @@ final class Takeover {
                 attempt = context.read(id);
             }
             if (attempt.steps().isEmpty()) {
-                // The owner had deleted the attempt with its verdict, so ours was inserted
+                // The owner had already deleted the attempt and its verdict, so our verdict was inserted and must be
+                // deleted
                 context.journal()
                         .get()
                         .write(first.steps().stream()
@@ -174,8 +180,7 @@ final class Takeover {
             return reportUnknown(attempt, seen, unreadable);
         }
         if (attempt.hasCrashedTooOften()) {
-            String problem = "The last " + seen.crashes()
-                    + " tries to undo it have reported no end, so the rollback may kill its instance. Only an operator starts another.";
+            String problem = "The last " + seen.crashes() + " attempts to undo it reported no outcome, so the rollback may be crashing its instance." + " Only an operator can start another attempt.";
             return report(attempt, seen, seen.delayed(problem, NEVER));
         }
         long leaseMark = owner.holdLease();
@@ -202,7 +207,7 @@ final class Takeover {
         if (!steps.isEmpty()) {
             owner.recovered.increment();
             log.info(
-                    "The operation {} of the instance {} was left open, and is now undone.",
+                    "The operation {} of the instance {} was left open, and has now been undone.",
                     attempt.root().intent().operationId(),
                     attempt.root().nodeId());
         }
@@ -235,7 +240,7 @@ final class Takeover {
         return next.problem();
     }
 
-    /** Adds the missing leases. Returns false if one is not available. */
+    /** Acquires the missing leases. Returns false if one is not available. */
     private boolean acquire(Set<Resource> locks, Map<Resource, Lease> held, Duration wait) throws InterruptedException {
         DistributedLockManager manager = context.locks().get();
         isAcquiring.set(true);
@@ -250,7 +255,7 @@ final class Takeover {
             }
             return true;
         } catch (LockNotAcquiredException refused) {
-            log.debug("A takeover waits for a lock", refused);
+            log.debug("A takeover could not acquire a lock", refused);
             return false;
         } finally {
             isAcquiring.remove();
@@ -261,7 +266,7 @@ final class Takeover {
         leases.forEach(Lease::close);
         for (Lease lease : leases) {
             if (!lease.closeAndWait()) {
-                // The store does not answer, and each further wait would be as long
+                // The store does not respond, and each further wait would take just as long
                 return;
             }
         }

@@ -5,24 +5,26 @@ import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The answer of a store to an attempt to acquire. */
+/** A store's response to an acquisition attempt. */
 public sealed interface AcquireAnswer {
 
     /**
-     * The acquisition has the lease.
+     * The lease was granted.
      *
-     * @param tokenBase higher than all earlier ones of the resource; a repeated attempt of the same acquisition gets the same one
-     * @param countsFrom when the attempt was sent, or earlier: the lease counts from there, on the clocks of the sender
-     * @param othersMayWait whether another process waits, or the store cannot tell
+     * @param tokenBase higher than all earlier token bases of the resource; a retry of the same acquisition gets the
+     *     same value
+     * @param countsFrom the time from which the lease is measured on the sender's clocks: when the attempt was sent, or
+     *     earlier
+     * @param othersMayWait whether another process is waiting, or the store cannot determine that
      */
     record Granted(long tokenBase, Moment countsFrom, boolean othersMayWait) implements AcquireAnswer {}
 
     /**
-     * Another process has the lease, or goes first.
+     * Another process holds the lease, or is ahead in the queue.
      *
-     * @param remaining after this time it is worth asking again, if no wake-up comes before
-     * @param holder for people; null if the store does not tell
-     * @param elsewhere the same as values; null if the store does not tell
+     * @param remaining the time after which a retry is worthwhile, unless a wake-up arrives first
+     * @param holder a human-readable description of the holder; {@code null} if the store does not report it
+     * @param elsewhere the same information in structured form; {@code null} if the store does not report it
      */
     record Busy(Duration remaining, @Nullable String holder, LockStatus.@Nullable Elsewhere elsewhere)
             implements AcquireAnswer {
@@ -31,7 +33,7 @@ public sealed interface AcquireAnswer {
             this(remaining, holder, null);
         }
 
-        /** {@code elsewhere} has the same information as {@code holder}. */
+        /** Ignores {@code elsewhere}, which contains the same information as {@code holder}. */
         @Override
         public boolean equals(@Nullable Object other) {
             return other instanceof Busy busy
@@ -45,15 +47,23 @@ public sealed interface AcquireAnswer {
         }
     }
 
-    /** The answer to a {@linkplain LeaseRequest#permit() search}: the ticket has the lease of this permit. */
+    /**
+     * The response to a {@linkplain LeaseRequest#permit() permit search}: the ticket holds the lease on this permit.
+     */
     record PermitGranted(Permit permit, Granted lease) implements AcquireAnswer {}
 
-    /** The answer to a {@linkplain LeaseRequest#permit() search}: all permits are held, or reserved for waiters. Nothing was stored. */
+    /**
+     * The response to a {@linkplain LeaseRequest#permit() permit search}: all permits are held or reserved for waiters.
+     * Nothing was stored.
+     */
     record NoFreePermit() implements AcquireAnswer {}
 
-    /** The store did not answer: it may have granted the lease, or may do so later. */
+    /** The store did not respond. It may have granted the lease, or may do so later. */
     record Unknown(Throwable cause) implements AcquireAnswer {}
 
-    /** Comes without a request, after {@link Granted}: the lease is over. Stores that cannot say so leave it to the next renewal. */
+    /**
+     * Sent unsolicited after {@link Granted}: the lease has ended. With stores that cannot send this, the next renewal
+     * detects the loss.
+     */
     record TakenAway() implements AcquireAnswer {}
 }

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The holder of a lock in this instance, or one of its waiters.
  *
- * @param thread that asked for it; null if that thread did not block, and so says nothing about the work
- * @param age for how long it has held or waited
+ * @param thread the thread that requested the lock; {@code null} if that thread did not block, and is therefore
+ *     unrelated to the work
+ * @param age how long the lock has been held or awaited
  */
 public record Acquisition(Holder holder, @Nullable Thread thread, boolean holds, Duration age) {}

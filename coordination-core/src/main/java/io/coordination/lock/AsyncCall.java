@@ -5,8 +5,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Asynchronous work under a lease. Its result completes after the lease is released. */
-@SuppressWarnings("FutureReturnValueIgnored") // the outcome of each stage that is added here goes to the result
+/** Runs asynchronous work under a lease. The result completes after the lease has been released. */
+@SuppressWarnings("FutureReturnValueIgnored") // the outcome of each stage added here is propagated to the result
 final class AsyncCall {
 
     private AsyncCall() {}
@@ -52,7 +52,7 @@ final class AsyncCall {
                 failure.addSuppressed(lost);
             }
         } catch (IllegalStateException closedByTheBody) {
-            // The body may give the lease back early.
+            // The body may release the lease early.
         }
         Throwable outcome = problem;
         lease.closeAsync().thenRun(() -> {

@@ -8,8 +8,8 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Acquires a {@link LockSet} without a thread, one resource after the other. */
-@SuppressWarnings("FutureReturnValueIgnored") // the outcome of each stage that is added here goes to the result
+/** Acquires a {@link LockSet} without blocking a thread, one resource at a time. */
+@SuppressWarnings("FutureReturnValueIgnored") // the outcome of each stage added here is propagated to the result
 final class AsyncGroupAcquisition {
     private final BiFunction<Resource, LockOptions, CompletableFuture<Lease>> single;
     private final Map<Resource, Lease> held;
@@ -29,8 +29,10 @@ final class AsyncGroupAcquisition {
     }
 
     /**
+     * Starts the acquisition.
+     *
      * @param held leases that are re-entered instead of acquired
-     * @param single acquires one resource, as {@code acquireAsync} of a manager does
+     * @param single acquires one resource, like a manager's {@code acquireAsync}
      */
     static CompletableFuture<Lease> acquire(
             LockSet locks,
@@ -43,7 +45,7 @@ final class AsyncGroupAcquisition {
         return acquisition.result;
     }
 
-    /** Ends the wait, from any thread. The leases are given back when the pending request has ended. */
+    /** Ends the wait. May be called from any thread. The leases are released once the pending request has ended. */
     private void stop() {
         isStopped = true;
         CompletableFuture<Lease> request = pending;
@@ -52,7 +54,7 @@ final class AsyncGroupAcquisition {
         }
     }
 
-    /** Loops over the requests that are answered at once: a chain of 1,000 stages could overflow the stack. */
+    /** Loops over requests that complete immediately, because a chain of 1,000 stages could overflow the stack. */
     private void proceed() {
         try {
             while (!group.hasAll()) {
@@ -87,7 +89,7 @@ final class AsyncGroupAcquisition {
         return request;
     }
 
-    /** Null if the caller has no lease on the resource, or has released it. */
+    /** Returns null if the caller holds no lease on the resource, or has released it. */
     private @Nullable Lease reenter(Resource resource) {
         Lease outer = held.get(resource);
         try {

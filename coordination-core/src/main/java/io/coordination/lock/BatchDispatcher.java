@@ -26,25 +26,34 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Runs a {@link CallQueue} under a lock: sends its batches on the threads of an executor, and tells its replies. Safe for any thread. */
+/**
+ * Runs a {@link CallQueue} under a lock: sends its batches on the threads of an executor, and dispatches its replies.
+ * Thread-safe.
+ */
 final class BatchDispatcher {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.lock");
 
-    /** After this time, a slow server of a cluster keeps neither the other answers of its batch nor the next batch waiting. */
+    /**
+     * After this time, a slow server in a cluster no longer delays the other responses of its batch, or the next batch.
+     */
     private static final long WAIT_FOR_WHOLE_BATCH = TimeUnit.MILLISECONDS.toNanos(250);
 
-    /** Hears how calls end. */
+    /** Receives the outcome of calls. */
     interface Listener {
 
-        /** @param failure null if a request of the call was answered */
+        /**
+         * Called when a call has ended.
+         *
+         * @param failure the failure, or null if at least one request of the call got a response
+         */
         void ended(@Nullable Throwable failure);
 
-        /** Returns the cause that callers are told when their deadline has passed. */
+        /** Returns the cause to report to callers whose deadline has passed. */
         Throwable timedOut();
     }
 
-    /** A batch whose call has returned before all its answers. */
+    /** A batch whose call has returned before all its responses have arrived. */
     private record Flight(Batch batch, List<Sent> sent, long waitEnds) {}
 
     private final BatchSender sender;
@@ -53,7 +62,7 @@ final class BatchDispatcher {
     private final TimeSource time;
     private final Listener listener;
 
-    /** One for all calls: a timer for each would cost more than the call of a quick store. */
+    /** Shared by all calls, because a timer per call would cost more than a call to a fast store. */
     private final Alarm alarm;
 
     private final CompletableFuture<Boolean> drained = new CompletableFuture<>();
@@ -70,7 +79,11 @@ final class BatchDispatcher {
     private long timeouts;
     private long rejections;
 
-    /** @param threads run one task more than the limit of batches at once */
+    /**
+     * Creates a dispatcher.
+     *
+     * @param threads must be able to run one more task concurrently than the batch limit
+     */
     BatchDispatcher(
             BatchSender sender,
             Limits limits,
@@ -104,7 +117,7 @@ final class BatchDispatcher {
             alarm.ringNoLaterThan(caller.deadline);
         } else {
             Throwable full = new RejectedExecutionException(
-                    "More than " + limits.waiting() + " calls wait for the store, or it is closed.");
+                    "More than " + limits.waiting() + " calls are waiting for the store, or the store is closed.");
             listener.ended(full);
             caller.reply.accept(StoreCall.unknown(call.kind, full));
         }
@@ -119,27 +132,27 @@ final class BatchDispatcher {
         return locked(() -> new StoreCounts(queue.size(), requests, batches, timeouts, rejections));
     }
 
-    /** Takes no more calls. Waits until the earlier ones are answered, but for a second at most. */
+    /** Stops accepting calls, and waits up to one second for the responses to earlier calls. */
     void close() {
         try {
             if (!locked(this::stop)) {
                 drained.get(Math.min(limits.timeout().toNanos(), TimeUnit.SECONDS.toNanos(1)), TimeUnit.NANOSECONDS);
             }
         } catch (ExecutionException | TimeoutException late) {
-            log.debug("The store has not answered all calls before it was closed", late);
+            log.debug("The store did not respond to all calls before it was closed", late);
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
         }
         alarm.close();
     }
 
-    /** Returns whether no call is left. */
+    /** Returns whether no calls remain. */
     private boolean stop() {
         isClosed = true;
         return queue.isIdle();
     }
 
-    /** One worker starts at a time, and takes what has arrived by then. */
+    /** Only one worker starts at a time, and it takes all calls that have arrived by then. */
     private boolean reserveWorker(long now) {
         if (isWorkerStarting || workers > limits.batches() || !queue.hasBatch(now)) {
             return false;
@@ -155,7 +168,7 @@ final class BatchDispatcher {
                 threads.execute(this::work);
             }
         } catch (RejectedExecutionException closed) {
-            log.debug("Calls of the store are left after it was closed", closed);
+            log.debug("Some store calls were still pending when the store was closed", closed);
         }
     }
 
@@ -177,7 +190,7 @@ final class BatchDispatcher {
         }
     }
 
-    /** Returns null if this worker ends. */
+    /** Returns the next batch, or null if this worker must stop. */
     private @Nullable Batch take(boolean isFirst) {
         Batch batch;
         boolean needsWorker;
@@ -201,7 +214,10 @@ final class BatchDispatcher {
         return batch;
     }
 
-    /** Frees the place of a batch, and tells the answers that it has. Others are told when they come. */
+    /**
+     * Frees the slot of a batch, and dispatches the responses received so far. The remaining responses are dispatched
+     * as they arrive.
+     */
     private void land(Flight flight) {
         if (!locked(() -> flights.remove(flight))) {
             return;
@@ -220,14 +236,18 @@ final class BatchDispatcher {
         tell(replies);
     }
 
-    /** @param ended the batch that gives up its place; null for an answer that came after that */
+    /**
+     * Records responses, and returns the replies to dispatch.
+     *
+     * @param ended the batch that releases its slot; null for a response that arrived after the slot was released
+     */
     private List<Reply> noteAnswers(@Nullable Batch ended, List<Sent> answered) {
         List<Object> answers = new ArrayList<>(answered.size());
         Throwable failure = null;
         boolean hasSuccess = false;
         for (Sent sent : answered) {
             try {
-                answers.add(Objects.requireNonNull(sent.answer().join(), "The store has returned no answer."));
+                answers.add(Objects.requireNonNull(sent.answer().join(), "The store returned no response."));
                 hasSuccess = true;
             } catch (RuntimeException failed) {
                 failure =
@@ -279,7 +299,7 @@ final class BatchDispatcher {
                 reply.caller().reply.accept(reply.answer());
             } catch (RuntimeException | Error broken) {
                 log.error(
-                        "The answer {} could not be handled. Later steps still run. Please report this as a bug.",
+                        "The response {} could not be handled. Later steps still run." + " Please report this as a bug.",
                         reply.answer(),
                         broken);
             }

@@ -7,17 +7,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the call of a blocking store for one batch. */
+/** Sends one batch to a blocking store. */
 final class BatchSender {
 
-    /** A call, and what the store says to it. */
+    /** A call and the store's response to it. */
     record Sent(StoreCall call, CompletableFuture<?> answer) {}
 
     private static final ReleaseAnswer RELEASED = new ReleaseAnswer.Released();
 
     private final BlockingLeaseStore store;
 
-    /** Null if each batch has one request. */
+    /** Null if the store accepts only one request per batch. */
     private final @Nullable LeaseBatches batches;
 
     BatchSender(BlockingLeaseStore store) {

@@ -21,12 +21,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads of one manager that hold a lease and block for another one. Breaks the deadlocks among them.
+ * Tracks the threads of one manager that hold a lease while they block for another one, and breaks deadlocks among
+ * them.
  *
- * <p>A cycle through frames is broken when its last thread blocks. A handle without a frame may have been passed to another thread, so a cycle through it
- * is broken only when all its waits are long.
+ * <p>A cycle through frames is broken as soon as its last thread blocks. A handle without a frame may have been passed
+ * to another thread, so a cycle through such a handle is broken only once all its waits are long.
  *
- * <p>Threads: any. A registered thread cannot go on while another one searches. The lock here is taken before that of a stripe, and never after it.
+ * <p>Thread-safe. A registered thread cannot proceed while another thread is searching. This class's lock must be
+ * acquired before the lock of a stripe, never after it.
  */
 final class BlockedHolders implements LongWaits {
 
@@ -63,7 +65,11 @@ final class BlockedHolders implements LongWaits {
         }
     }
 
-    /** @param grants the present grant of a resource in this manager */
+    /**
+     * Creates the tracker.
+     *
+     * @param grants returns the current grant of a resource in this manager
+     */
     BlockedHolders(TimeSource time, Scheduler scheduler, Function<Resource, @Nullable Grant> grants) {
         this.time = time;
         this.grants = grants;
@@ -71,11 +77,11 @@ final class BlockedHolders implements LongWaits {
     }
 
     /**
-     * Registers the calling thread, which is about to block. If that closes a cycle, one wait of the cycle is refused.
+     * Registers the calling thread, which is about to block. If this closes a cycle, one wait in the cycle is aborted.
      *
-     * @param waiter gives the caller and the deadline, and is done when the wait has ended
-     * @param wanted the wait ends when the thread gets any one of these
-     * @param refuse ends the wait, unless it has ended; called at most once, on any thread
+     * @param waiter provides the caller and the deadline, and is done when the wait has ended
+     * @param wanted the wait ends when the thread acquires any one of these resources
+     * @param refuse aborts the wait unless it has already ended; called at most once, on any thread
      */
     Blocked add(Waiter waiter, List<Resource> wanted, Consumer<Refusal> refuse) {
         long deadline = waiter.since.micros() + waiter.options.waitNanos() / 1000;
@@ -132,7 +138,7 @@ final class BlockedHolders implements LongWaits {
         return next;
     }
 
-    /** Returns when the next wait becomes long. */
+    /** Returns the time at which the next wait becomes long. */
     private long moveLongWaits(List<Wait> moved) {
         long now = time.nanos();
         for (var each = shortWaits.values().iterator(); each.hasNext(); ) {
@@ -150,14 +156,14 @@ final class BlockedHolders implements LongWaits {
     private void breakDeadlocks(
             List<Wait> from, Function<Resource, List<Hold>> holdsOf, int fewestThreads, List<Runnable> refusals) {
         List<Deadlock> found;
-        // Searches again, as a lease with several holders can be in several cycles
+        // Search again, because a lease with several holders can be part of several cycles
         do {
             found = DeadlockSearch.from(from, holdsOf).stream()
                     .filter(each ->
                             each.holds().stream().map(Hold::holder).distinct().count() >= fewestThreads)
                     .toList();
             for (Deadlock deadlock : found) {
-                // Leases and waits can end during a search. If all still exist, they existed together.
+                // Leases and waits can end during a search. If all of them still exist, they existed at the same time.
                 if (deadlock.holds().stream()
                         .allMatch(hold -> holdsOf.apply(hold.resource()).contains(hold))) {
                     refusals.add(takeVictim(deadlock));
@@ -166,7 +172,10 @@ final class BlockedHolders implements LongWaits {
         } while (!found.isEmpty());
     }
 
-    /** Later searches do not see the victim. Returns its refusal, which must run outside of the lock. */
+    /**
+     * Removes the victim, so that later searches do not see it. Returns the action that aborts its wait, which must run
+     * outside the lock.
+     */
     private Runnable takeVictim(Deadlock deadlock) {
         Blocked victim = shortWaits.getOrDefault(deadlock.victim(), longWaits.get(deadlock.victim()));
         return victim != null && remove(victim) ? () -> victim.refuse.accept(Refusal.deadlocked(deadlock)) : () -> {};

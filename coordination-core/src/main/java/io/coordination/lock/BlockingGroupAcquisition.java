@@ -4,10 +4,10 @@ import io.coordination.runtime.RunningBody;
 import io.coordination.time.TimeSource;
 import java.util.Set;
 
-/** Acquires a {@link LockSet} on the calling thread, one resource after the other. */
+/** Acquires a {@link LockSet} on the calling thread, one resource at a time. */
 final class BlockingGroupAcquisition {
 
-    /** Acquires one resource, as {@code acquire} of a manager does. */
+    /** Acquires one resource, like a manager's {@code acquire}. */
     @FunctionalInterface
     interface Acquirer {
         Lease acquire(Resource resource, LockOptions options) throws InterruptedException;

@@ -3,43 +3,48 @@ package io.coordination.lock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store whose calls block until it has answered, as those of a database do. A {@link ThreadedLeaseStore} makes a {@link LeaseStore} of it. The
- * rules of that one hold here too, except:
+ * A store whose calls block until it responds, such as a database. {@link ThreadedLeaseStore} adapts it to a
+ * {@link LeaseStore}. The contract of {@code LeaseStore} applies, with the following differences.
  *
- * <p>Threads: called from several at once, also for one resource. Blocking: until the store has answered, or a time-out of its own. Failure:
- * exceptions are thrown. The store may have done its work then.
+ * <p>Methods are called from several threads concurrently, even for the same resource. They block until the store has
+ * responded or its own timeout has expired. Failures are thrown as exceptions, in which case the store may still have
+ * done its work.
  */
 public interface BlockingLeaseStore {
 
-    /** As {@link LeaseStore#acquire}. Throws if there is no answer. */
+    /** Like {@link LeaseStore#acquire}, but throws an exception if there is no response. */
     AcquireAnswer acquire(LeaseRequest request) throws Exception;
 
     /**
-     * Does a {@link #release} and an {@link #acquire} of the same resource in one step, if the ticket holds it and no other waits.
+     * Performs a {@link #release} and an {@link #acquire} of the same resource in one step, if the ticket holds the
+     * resource and no other ticket is waiting.
      *
-     * @return null if it has changed nothing; then the two calls follow
+     * @return the grant, or {@code null} if nothing was changed, in which case the two calls are made separately
      */
     default AcquireAnswer.@Nullable Granted reacquire(Ticket released, LeaseRequest request) throws Exception {
         return null;
     }
 
-    /** As {@link LeaseStore#renew}. Throws if there is no answer. */
+    /** Like {@link LeaseStore#renew}, but throws an exception if there is no response. */
     RenewAnswer renew(LeaseRequest request) throws Exception;
 
-    /** As {@link LeaseStore#release}. Throws if there is no answer. */
+    /** Like {@link LeaseStore#release}, but throws an exception if there is no response. */
     void release(Resource resource, Ticket ticket) throws Exception;
 
-    /** Returns what endangers leases although the store answers, with the remedy; null if nothing is known. For logs and health. */
+    /**
+     * Returns a description of a condition that endangers leases even though the store responds, with the remedy, or
+     * {@code null} if none is known. Used in logs and health details.
+     */
     default @Nullable String warning() throws Exception {
         return null;
     }
 
-    /** Returns the calls for many requests at once; null if the store takes only one at a time. */
+    /** Returns the batch operations, or {@code null} if the store accepts only one request at a time. */
     default @Nullable LeaseBatches batches() {
         return null;
     }
 
-    /** As {@link LeaseStore#bottleneck}. Must not block. */
+    /** See {@link LeaseStore#bottleneck}. Must not block. */
     default @Nullable String bottleneck() {
         return null;
     }

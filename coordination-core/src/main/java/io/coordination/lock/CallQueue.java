@@ -13,43 +13,50 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which requests go to a blocking store next. A pure state machine: time comes in, and batches and {@link Reply replies} go out.
+ * Decides which requests are sent to a blocking store next. A pure state machine that receives the time, and produces
+ * batches and {@link Reply replies}.
  *
  * <ul>
- *   <li>A batch has all waiting requests of one kind, up to its size. No request waits for a timer.
- *   <li>Acquisitions and releases of one resource are sent one after another, in their order. They never take the last place for a batch,
- *       which is for renewals.
- *   <li>While renewals are behind, they take every place. So an overloaded store keeps its leases, and grants no new ones.
- *   <li>Each caller is answered by its deadline. A grant or the outcome of a renewal that comes later is told too.
+ *   <li>A batch contains all waiting requests of one kind, up to the batch size. No request waits for a timer.
+ *   <li>Acquisitions and releases of one resource are sent sequentially, in order. They never take the last batch slot,
+ *       which is reserved for renewals.
+ *   <li>While renewals are behind, they take every slot. An overloaded store thus keeps its leases and grants no new
+ *       ones.
+ *   <li>Each caller gets a reply by its deadline. A grant or renewal outcome that arrives later is delivered too.
  * </ul>
  */
 final class CallQueue {
 
     /**
-     * The bounds of a queue.
+     * The limits of a queue.
      *
-     * @param batchSize requests in one batch
-     * @param batches under way at once, besides one of renewals
-     * @param waiting acquisitions and releases that have no answer of the store
-     * @param timeout until a caller is answered as unknown
+     * @param batchSize the maximum number of requests in a batch
+     * @param batches the maximum number of batches in flight, in addition to one batch of renewals
+     * @param waiting the maximum number of acquisitions and releases without a response from the store
+     * @param timeout the time after which a caller is notified that the outcome is unknown
      */
     record Limits(int batchSize, int batches, int waiting, Duration timeout) {}
 
-    /** @param reacquisition may share the call of a batch that has only the release before it */
+    /**
+     * Calls of one kind that are sent together.
+     *
+     * @param reacquisition an acquisition that may share the store call if the batch contains only the release that
+     *     precedes it
+     */
     record Batch(Kind kind, List<StoreCall> calls, @Nullable StoreCall reacquisition) {}
 
-    /** An answer to tell after the step. */
+    /** A response to deliver after the step. */
     record Reply(Caller caller, Object answer) {}
 
     private final Limits limits;
     private final WaitingRenewals renewals = new WaitingRenewals();
 
-    /** The calls that wait for no other call. */
+    /** The calls that are not waiting for another call. */
     private final Queue<StoreCall> acquisitions = new ArrayDeque<>();
 
     private final Queue<StoreCall> releases = new ArrayDeque<>();
 
-    /** The last acquisition or release of each resource that has an unfinished one. */
+    /** For each resource with unfinished acquisitions or releases, the last of them. */
     private final Map<Resource, StoreCall> last = new HashMap<>();
 
     /** Sorted by deadline. */
@@ -63,7 +70,10 @@ final class CallQueue {
         this.limits = limits;
     }
 
-    /** Returns false, and changes nothing, if too many calls wait. Renewals are bounded by the leases, and are always taken. */
+    /**
+     * Returns false, and changes nothing, if too many calls are waiting. Renewals are always accepted, because their
+     * number is bounded by the leases.
+     */
     boolean add(StoreCall call, long now) {
         if (call.kind != Kind.RENEW && unfinished >= limits.waiting()) {
             return false;
@@ -108,7 +118,10 @@ final class CallQueue {
         return nextKind(now) != null;
     }
 
-    /** Returns the next batch, which has its place until {@link #returned}; null if none may be sent now. */
+    /**
+     * Returns the next batch, which occupies a slot until {@link #returned} is called, or null if no batch may be sent
+     * now.
+     */
     @Nullable
     Batch take(long now) {
         for (Kind kind = nextKind(now); kind != null; kind = nextKind(now)) {
@@ -146,7 +159,7 @@ final class CallQueue {
         while (!ready.isEmpty() && calls.size() < limits.batchSize()) {
             StoreCall call = ready.remove();
             if (kind == Kind.ACQUIRE && call.latestCaller().isAnswered) {
-                // It has timed out, or was granted with the release before it
+                // The call has timed out, or was granted together with the preceding release
                 finish(call);
             } else {
                 calls.add(call);
@@ -162,12 +175,12 @@ final class CallQueue {
                 : null;
     }
 
-    /** Frees the place of a batch. Some of its answers may still come. */
+    /** Frees the slot of a batch. Some of its responses may still arrive. */
     void returned(Batch batch) {
         countBatch(batch.kind(), -1);
     }
 
-    /** The store has answered a call. */
+    /** Called when the store has responded to a call. */
     void answered(StoreCall call, Object answer, List<Reply> replies) {
         finish(call);
         tell(call, answer, replies);
@@ -178,7 +191,7 @@ final class CallQueue {
         }
     }
 
-    /** Answers the callers whose deadline has passed. Their releases and renewals are still sent. */
+    /** Replies to the callers whose deadline has passed. Their releases and renewals are still sent. */
     void expire(long now, Throwable cause, List<Reply> replies) {
         while (due() <= now) {
             Caller caller = callers.remove();
@@ -187,7 +200,7 @@ final class CallQueue {
         }
     }
 
-    /** When {@link #expire} is wanted next, on the monotonic clock. */
+    /** Returns the time, on the monotonic clock, at which {@link #expire} must next be called. */
     long due() {
         forgetAnsweredCallers();
         return callers.isEmpty() ? Alarm.NEVER : callers.element().deadline;
@@ -207,7 +220,7 @@ final class CallQueue {
         return renewals.areBehind(now);
     }
 
-    /** The requests that wait to be sent, and the acquisitions and releases under way. */
+    /** Returns the number of requests waiting to be sent, plus the acquisitions and releases in flight. */
     int size() {
         return unfinished + renewals.size();
     }

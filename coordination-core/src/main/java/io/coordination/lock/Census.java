@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the waiters and the resources of a manager, and refuses those beyond its limits. */
+/** Counts the waiters and resources of a manager, and rejects acquisitions that exceed its limits. */
 final class Census {
 
     private final int maximumWaiting;
@@ -21,7 +21,10 @@ final class Census {
         this.maximumResources = maximumResources;
     }
 
-    /** Returns why an acquisition is refused; null if it is accepted. An accepted one counts until it is settled. */
+    /**
+     * Returns the reason why an acquisition is rejected, or null if it is accepted. An accepted acquisition is counted
+     * until it is settled.
+     */
     @Nullable
     Refusal admit() {
         if (shuttingDown) {
@@ -65,7 +68,7 @@ final class Census {
         return shuttingDown;
     }
 
-    /** Completes when nothing is held or waited for. */
+    /** Returns a future that completes when no lock is held or awaited. */
     CompletableFuture<@Nullable Void> whenIdle() {
         CompletableFuture<@Nullable Void> idle = new CompletableFuture<>();
         awaitingIdle.add(idle);
@@ -75,7 +78,7 @@ final class Census {
         return idle;
     }
 
-    /** Refuses all later acquisitions. */
+    /** Rejects all later acquisitions. */
     void shutDown() {
         shuttingDown = true;
     }

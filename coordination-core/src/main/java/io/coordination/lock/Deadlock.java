@@ -7,8 +7,9 @@ import java.util.stream.Collectors;
 /**
  * Blocked threads that wait for each other's leases. Applications see it as a {@link LockDeadlockException}.
  *
- * @param victim the wait to refuse
- * @param holds the holders of all resources that these threads wait for, beginning with those that block the victim
+ * @param victim the wait to abort
+ * @param holds the holders of all resources that these threads are waiting for, starting with the holders that block
+ *     the victim
  */
 public record Deadlock(Wait victim, List<Hold> holds) {
 
@@ -19,14 +20,17 @@ public record Deadlock(Wait victim, List<Hold> holds) {
     }
 
     /**
-     * One wait of a blocked thread. The process and the number identify it.
+     * One wait of a blocked thread, identified by its process and number.
      *
-     * @param deadlineMicros when the wait would time out, on the wall clock of its process
-     * @param wanted the wait ends when the thread gets any one of these
+     * @param deadlineMicros the time at which the wait would time out, on the wall clock of its process
+     * @param wanted the wait ends when the thread acquires any one of these resources
      */
     public record Wait(Holder caller, long number, long deadlineMicros, List<Resource> wanted) {
 
-        /** The first in this order is the victim: it would have timed out first, so no other caller fails because of the detection. */
+        /**
+         * The first wait in this order is the victim. It would have timed out first, so detection causes no other
+         * caller to fail.
+         */
         static final Comparator<Wait> BY_DEADLINE = Comparator.comparingLong(Wait::deadlineMicros)
                 .thenComparing(wait -> wait.caller.process())
                 .thenComparingLong(Wait::number);
@@ -64,7 +68,7 @@ public record Deadlock(Wait victim, List<Hold> holds) {
         }
     }
 
-    /** For people; a long cycle is cut short. */
+    /** Returns a human-readable description, which is truncated for a long cycle. */
     @Override
     public String toString() {
         String shown = holds.stream().limit(MAXIMUM_SHOWN).map(Hold::toString).collect(Collectors.joining("; "));

@@ -16,10 +16,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds deadlocks in a graph of waits and resources. A pure function, linear in the part of the graph that it reaches.
+ * Finds deadlocks in a graph of waits and resources. A pure function whose running time is linear in the reachable part
+ * of the graph.
  *
- * <p>A wait can end if any of its resources can become free. A resource can become free if all its blocked holders can go on. The rest is stuck. A
- * deadlock is a group of stuck waits that all reach each other, and reach no other stuck wait. Waits that only queue behind it are not part of it.
+ * <p>A wait can end if any of its resources can become free. A resource can become free if all its blocked holders can
+ * proceed. Everything else is stuck. A deadlock is a group of stuck waits that all reach each other, and reach no other
+ * stuck wait. Waits that merely queue behind a deadlock are not part of it.
  */
 public final class DeadlockSearch {
 
@@ -35,7 +37,7 @@ public final class DeadlockSearch {
         final List<Node> blockers = new ArrayList<>(1);
         final List<Node> blocked = new ArrayList<>(1);
 
-        /** How many of its blockers must become free before it does. */
+        /** The number of blockers that must become free before this node does. */
         int missing;
 
         Node(@Nullable Wait wait, List<Hold> holds) {
@@ -59,9 +61,10 @@ public final class DeadlockSearch {
     }
 
     /**
-     * {@return the deadlocks that these waits are in, or queue behind} The caller must confirm that the holds of a deadlock existed at the same time.
+     * {@return the deadlocks that these waits are part of, or queue behind} The caller must confirm that the holds of a
+     * deadlock existed at the same time.
      *
-     * @param holdsOf the blocked holders of a resource; asked once for each resource
+     * @param holdsOf returns the blocked holders of a resource; called once per resource
      */
     public static List<Deadlock> from(Collection<Wait> waits, Function<Resource, List<Hold>> holdsOf) {
         DeadlockSearch search = new DeadlockSearch(holdsOf);
@@ -110,7 +113,10 @@ public final class DeadlockSearch {
         }
     }
 
-    /** As in Kosaraju's algorithm: each deadlock contains one start, and any other start queues behind a later one. */
+    /**
+     * As in Kosaraju's algorithm, each deadlock contains one start node, and any other start node queues behind a later
+     * one.
+     */
     private List<Deadlock> deadlocks() {
         Set<Node> seen = new HashSet<>();
         List<Node> starts = new ArrayList<>();

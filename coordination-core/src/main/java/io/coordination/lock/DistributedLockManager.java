@@ -11,7 +11,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes and holds leases on named resources. Waiters for a resource are served in the order of their tickets
+ * Acquires and holds leases on named resources. Waiters for a resource are served in the order of their tickets
  * (timestamp, then owner id).
  *
  * <pre>{@code
@@ -20,15 +20,18 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Threads: every method may be called from any thread, virtual ones included. Blocking: {@code acquire}, {@code
- * tryAcquire}, {@code call}, {@code run} and their forms for several resources block the calling thread until the lease is obtained or the wait ends; an
- * interrupt ends the wait at once and leaves nothing behind. Re-entry: within {@link #call}, {@link #run} or a {@link
- * LeaseFrame}, acquiring the same resource on the same thread returns another handle on the same grant; elsewhere a second
+ * <p>Every method may be called from any thread, including virtual threads. {@code acquire}, {@code
+ * tryAcquire}, {@code call}, {@code run} and their variants for several resources block the calling thread until the
+ * lease
+ * is obtained or the wait ends; an interrupt ends the wait immediately and withdraws the request. Leases are reentrant
+ * in a frame: within {@link #call}, {@link #run} or a {@link
+ * LeaseFrame}, acquiring the same resource on the same thread returns another handle on the same grant; elsewhere a
+ * second
  * acquisition waits for the first.
  */
 public interface DistributedLockManager extends AutoCloseable {
 
-    /** {@return a manager whose leases exclude only the threads of this JVM from each other} */
+    /** {@return a manager whose leases provide mutual exclusion only among the threads of this JVM} */
     static DistributedLockManager inThisJvm() {
         return new LockManagerBuilder().build();
     }
@@ -36,38 +39,40 @@ public interface DistributedLockManager extends AutoCloseable {
     /** Obtains a lease, or throws {@link LockNotAcquiredException} when the wait ends. An interrupt ends the wait. */
     Lease acquire(Resource resource, LockOptions options) throws InterruptedException;
 
-    /** As {@link #acquire(Resource, LockOptions)} with {@link #optionsFor} the resource. */
+    /** Like {@link #acquire(Resource, LockOptions)}, using the options from {@link #optionsFor}. */
     default Lease acquire(Resource resource) throws InterruptedException {
         return acquire(resource, optionsFor(resource));
     }
 
     /**
-     * Obtains a lease; returns empty if others hold the resource until the wait ends.
+     * Obtains a lease, or returns empty if the resource stays busy until the wait ends.
      *
-     * @throws LockNotAcquiredException for every other reason than {@link LockNotAcquiredException.Reason#BUSY}
+     * @throws LockNotAcquiredException for any reason other than {@link LockNotAcquiredException.Reason#BUSY}
      */
     Optional<Lease> tryAcquire(Resource resource, LockOptions options) throws InterruptedException;
 
     /**
-     * Obtains a lease without blocking. Cancelling the future ends the wait; a lease that arrives afterwards is given back.
-     * Completes exceptionally with {@link LockNotAcquiredException}.
+     * Obtains a lease without blocking. Cancelling the future ends the wait; a lease that is granted afterwards is
+     * released. The future completes exceptionally with {@link LockNotAcquiredException} if no lease is obtained.
      */
     CompletableFuture<Lease> acquireAsync(Resource resource, LockOptions options);
 
     /**
-     * Runs {@code body} under a lease, in a {@link LeaseFrame}, and releases it as {@link Lease#closeAndWait} does.
+     * Runs {@code body} under a lease, in a {@link LeaseFrame}, and then releases the lease like
+     * {@link Lease#closeAndWait}.
      *
-     * @throws LeaseLostException if the lease was lost before the body ended; suppressed in the body's own exception
+     * @throws LeaseLostException if the lease was lost before the body ended; if the body throws, it is added to that
+     *     exception as suppressed instead
      */
     <T extends @Nullable Object, X extends Exception> T call(
             Resource resource, LockOptions options, LockedBody<T, X> body) throws InterruptedException, X;
 
-    /** As {@link #call} with {@link #optionsFor} the resource and no result. */
+    /** Like {@link #call}, using the options from {@link #optionsFor} and returning no result. */
     default <X extends Exception> void run(Resource resource, LockedRun<X> body) throws InterruptedException, X {
         run(resource, optionsFor(resource), body);
     }
 
-    /** As {@link #call} with no result. */
+    /** Like {@link #call}, but returns no result. */
     @SuppressWarnings("NullAway") // on JDK 17 NullAway does not see that the type argument is nullable
     default <X extends Exception> void run(Resource resource, LockOptions options, LockedRun<X> body)
             throws InterruptedException, X {
@@ -78,15 +83,15 @@ public interface DistributedLockManager extends AutoCloseable {
     }
 
     /**
-     * Holds a lease until the stage that {@code body} returns completes. The result completes as that stage, after the lease was released. Cancelling it ends
-     * the wait, or cancels that stage.
+     * Holds a lease until the stage returned by {@code body} completes. The result completes with the outcome of that
+     * stage, after the lease has been released. Cancelling the result ends the wait, or cancels that stage.
      */
     <T extends @Nullable Object> CompletableFuture<T> callAsync(
             Resource resource, LockOptions options, Function<? super Lease, ? extends CompletionStage<T>> body);
 
     /**
-     * Obtains the leases of all resources, or of none, within one deadline. The result stands for all of them; see {@link Lease#byResource()}. Each
-     * resource re-enters as with {@link #acquire}. An interrupt ends the wait.
+     * Obtains leases on all resources, or on none, within one deadline. The returned lease represents all of them; see
+     * {@link Lease#byResource()}. Each resource is re-entered as with {@link #acquire}. An interrupt ends the wait.
      *
      * @throws LockNotAcquiredException if one resource was not acquired; the others are released
      * @throws LeaseLostException if a lease was lost during the wait for a later one; the others are released
@@ -95,27 +100,31 @@ public interface DistributedLockManager extends AutoCloseable {
         return BlockingGroupAcquisition.acquire(locks, new SystemTimeSource(), this::acquire);
     }
 
-    /** As {@link #acquireAll(LockSet)} with {@link #optionsFor} each resource. */
+    /** Like {@link #acquireAll(LockSet)}, using the options from {@link #optionsFor} for each resource. */
     default Lease acquireAll(Collection<Resource> resources) throws InterruptedException {
         return acquireAll(LockSet.of(resources, this::optionsFor));
     }
 
-    /** As {@link #acquireAll(LockSet)} without blocking, and without re-entry. Cancelling the future ends the wait, and releases the leases. */
+    /**
+     * Like {@link #acquireAll(LockSet)}, but without blocking and without re-entry. Cancelling the future ends the
+     * wait, and releases the leases.
+     */
     default CompletableFuture<Lease> acquireAllAsync(LockSet locks) {
         return acquireAllAsync(locks, Map.of());
     }
 
     /**
-     * As {@link #acquireAllAsync(LockSet)}, for asynchronous work that already holds locks.
+     * Like {@link #acquireAllAsync(LockSet)}, for asynchronous work that already holds locks.
      *
-     * @param held such as {@link Lease#byResource()} of the outer work; these resources re-enter, unless their lease was released
+     * @param held the leases already held, such as {@link Lease#byResource()} of the outer work; these resources are
+     *     re-entered unless their lease has been released
      */
     default CompletableFuture<Lease> acquireAllAsync(LockSet locks, Map<Resource, Lease> held) {
         return AsyncGroupAcquisition.acquire(locks, held, new SystemTimeSource(), this::acquireAsync);
     }
 
-    /** As {@link #call}, under the lease that {@link #acquireAll(LockSet)} returns. */
-    @SuppressWarnings("try") // the frame is only closed
+    /** Like {@link #call}, under the lease returned by {@link #acquireAll(LockSet)}. */
+    @SuppressWarnings("try") // the frame is not referenced, only closed
     default <T extends @Nullable Object, X extends Exception> T callAll(LockSet locks, LockedBody<T, X> body)
             throws InterruptedException, X {
         Lease lease = acquireAll(locks);
@@ -126,7 +135,7 @@ public interface DistributedLockManager extends AutoCloseable {
         }
     }
 
-    /** As {@link #callAll} with no result. */
+    /** Like {@link #callAll}, but returns no result. */
     @SuppressWarnings("NullAway") // on JDK 17 NullAway does not see that the type argument is nullable
     default <X extends Exception> void runAll(LockSet locks, LockedRun<X> body) throws InterruptedException, X {
         this.<@Nullable Void, X>callAll(locks, lease -> {
@@ -135,25 +144,34 @@ public interface DistributedLockManager extends AutoCloseable {
         });
     }
 
-    /** As {@link #callAll} with {@link #optionsFor} each resource and no result. */
+    /** Like {@link #callAll}, using the options from {@link #optionsFor} for each resource and returning no result. */
     default <X extends Exception> void runAll(Collection<Resource> resources, LockedRun<X> body)
             throws InterruptedException, X {
         runAll(LockSet.of(resources, this::optionsFor), body);
     }
 
-    /** As {@link #callAsync}, under the lease that {@link #acquireAllAsync(LockSet)} returns. */
+    /** Like {@link #callAsync}, under the lease returned by {@link #acquireAllAsync(LockSet)}. */
     default <T extends @Nullable Object> CompletableFuture<T> callAllAsync(
             LockSet locks, Function<? super Lease, ? extends CompletionStage<T>> body) {
         return AsyncCall.run(acquireAllAsync(locks), body);
     }
 
-    /** {@return the lease of the innermost frame of the calling thread} If that call has locked several resources, it stands for all of them. */
+    /**
+     * {@return the lease of the calling thread's innermost frame} If that call has locked several resources, the lease
+     * represents all of them.
+     */
     Optional<Lease> current();
 
-    /** Throws {@link LeaseLostException} if the calling thread runs in the frame of a lost lease. Leases that were released early do not count. */
+    /**
+     * Throws {@link LeaseLostException} if the calling thread runs in the frame of a lost lease. Leases that were
+     * released early are ignored.
+     */
     void ensureHeld();
 
-    /** Returns the options that are used where none are given: those for the name of the resource, or the default. */
+    /**
+     * Returns the options that apply when none are given: the options configured for the resource's name, or the
+     * defaults.
+     */
     LockOptions optionsFor(Resource resource);
 
     /** {@return the resources that this instance holds or waits for, in no particular order} */
@@ -171,27 +189,41 @@ public interface DistributedLockManager extends AutoCloseable {
         return List.of();
     }
 
-    /** {@return the holder of a resource in this instance, then its waiters in their order; so many at most} */
+    /**
+     * {@return the holder of a resource in this instance, followed by its waiters in order, up to the given number of
+     * entries}
+     */
     default List<Acquisition> acquisitions(Resource resource, int most) {
         return List.of();
     }
 
     /**
-     * Takes the lease away from its holder in this instance, for an operator who cannot wait for its {@linkplain LockOptions#maximumHold() maximum
-     * hold}. Others are served. The holder is told as of any other loss, and its work goes on unless it asked to be interrupted. Only a resource that
-     * checks tokens, and has been {@linkplain Fence told}, refuses its writes. Returns empty if this instance has no lease on the resource.
+     * Revokes the lease from its holder in this instance, for an operator who cannot wait for its
+     * {@linkplain LockOptions#maximumHold() maximum hold}. Waiters are then served. The holder is notified as for any
+     * other loss, and its work continues unless it asked to be interrupted. Its writes are rejected only by a resource
+     * that checks tokens and has been notified through a {@link Fence}. Returns empty if this instance holds no lease
+     * on the resource.
      */
     Optional<LeaseLoss> revoke(Resource resource);
 
-    /** Completes when this instance holds and waits for nothing, and the store knows of all releases. New acquisitions are taken as before. */
+    /**
+     * Returns a future that completes when this instance holds no lock, waits for none, and has reported all releases
+     * to the store. New acquisitions are still accepted.
+     */
     default CompletableFuture<@Nullable Void> whenIdle() {
         return CompletableFuture.completedFuture(null);
     }
 
-    /** Refuses new acquisitions and sends the waiters away. Held leases are renewed; completes when the last one is released. */
+    /**
+     * Rejects new acquisitions and all current waiters. Held leases continue to be renewed. The returned future
+     * completes when the last one is released.
+     */
     CompletableFuture<@Nullable Void> shutDown();
 
-    /** Shuts down without waiting and ends renewal; leases still held run out, unless a thread has called {@link System#exit} in their frame. Idempotent. */
+    /**
+     * Shuts down without waiting, and stops renewal. Leases that are still held are left to expire, unless a thread has
+     * called {@link System#exit} in their frame. Idempotent.
+     */
     @Override
     void close();
 }

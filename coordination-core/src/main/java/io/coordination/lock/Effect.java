@@ -4,10 +4,13 @@ import io.coordination.time.Moment;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** An action that a step of a {@link ResourceLock} asks for. The actions for one resource are done in the order of the steps. */
+/**
+ * An action requested by a step of a {@link ResourceLock}. The actions for one resource are executed in the order of
+ * the steps.
+ */
 sealed interface Effect {
 
-    /** The waiter that it concerns; null for a call of the store. */
+    /** Returns the waiter that this effect concerns, or null for a store call. */
     default @Nullable Waiter waiter() {
         return null;
     }
@@ -27,10 +30,10 @@ sealed interface Effect {
 
     record Renew(LeaseRequest request) implements Effect {}
 
-    /** Tell the store that the ticket is done with. */
+    /** Notify the store that the ticket is no longer needed. */
     record Release(Resource resource, Ticket ticket) implements Effect {}
 
-    /** Tell the callers that wait for a release or a minimum hold whether the store has confirmed it. */
+    /** Notify the callers that are waiting for a release or a minimum hold whether the store has confirmed it. */
     record Confirm(CompletableFuture<Boolean> confirmation, boolean isConfirmed) implements Effect {}
 
     record Give(Grant grant) implements OfGrant {}
@@ -40,10 +43,10 @@ sealed interface Effect {
     /** Report that the first attempt did not serve the waiter. */
     record Waiting(Waiter waiter) implements Effect {}
 
-    /** Report that the caller does not wait any more. */
+    /** Report that the caller has stopped waiting. */
     record GaveUp(Waiter waiter, Moment at) implements Effect {}
 
-    /** Report that a renewal has failed, or was not answered: then there is no cause. */
+    /** Report that a renewal has failed, or got no response, in which case the cause is null. */
     record AtRisk(Grant grant, @Nullable Throwable cause) implements OfGrant {}
 
     record HeldLong(Grant grant) implements OfGrant {}
@@ -51,6 +54,6 @@ sealed interface Effect {
     /** Report that the lease has expired before the store confirmed the minimum hold. */
     record HoldUnconfirmed(Grant grant) implements OfGrant {}
 
-    /** Report that a grant has ended, as its state says. */
+    /** Report that a grant has ended. Its state shows how. */
     record Ended(Grant grant) implements OfGrant {}
 }

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
-/** Does the effects of all steps: calls the store, settles waiters, tells observers and the log. Answers of the store become steps. */
+/**
+ * Executes the effects of all steps: calls the store, completes waiters, notifies observers, and logs. Each store
+ * response becomes a new step.
+ */
 final class EffectRunner {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.lock");
@@ -44,8 +47,8 @@ final class EffectRunner {
         if (Place.takes(effect)) {
             return;
         }
-        if (effect instanceof Effect.Ask ask) {
-            ask(ask.request(), answer -> answered(ask.request(), answer));
+        if (effect instanceof Effect.Ask acquire) {
+            ask(acquire.request(), answer -> answered(acquire.request(), answer));
         } else if (effect instanceof Effect.Renew renew) {
             renew(renew.request());
         } else if (effect instanceof Effect.Release release) {
@@ -87,8 +90,8 @@ final class EffectRunner {
     }
 
     private void answered(LeaseRequest request, AcquireAnswer answer) {
-        log.trace("store to {}: {}", request, answer);
-        // Always a step, even if no waiter is left here: a late grant has to be given back.
+        log.trace("Store response to {}: {}", request, answer);
+        // Always run a step, even if no waiter is left here, because a late grant must be released.
         stripes.apply(request.resource()).step(request.resource(), (lock, now) -> {
             lock.answered(request, answer, now);
             return lock;
@@ -104,7 +107,7 @@ final class EffectRunner {
     }
 
     private void renewalAnswered(LeaseRequest request, RenewAnswer answer) {
-        log.trace("store to renewal {}: {}", request, answer);
+        log.trace("Store response to renewal {}: {}", request, answer);
         stripes.apply(request.resource())
                 .stepIfPresent(request.resource(), (lock, now) -> lock.renewalAnswered(request, answer, now));
     }
@@ -118,7 +121,7 @@ final class EffectRunner {
     }
 
     private void releaseAnswered(Resource resource, Ticket ticket, ReleaseAnswer answer) {
-        log.trace("store to release of {}: {}", ticket, answer);
+        log.trace("Store response to release of {}: {}", ticket, answer);
         stripes.apply(resource).stepIfPresent(resource, (lock, now) -> lock.releaseAnswered(ticket, answer, now));
     }
 
@@ -141,11 +144,11 @@ final class EffectRunner {
         waiter.complete(grant);
     }
 
-    /** Refuses a waiter that is not counted, or not any more. */
+    /** Rejects a waiter that was never counted, or is no longer counted. */
     void turnAway(Waiter waiter, Refusal refusal, Moment at) {
         log.debug("{} refused to {}: {}", waiter.resource, waiter.holder, refusal);
         if (refusal.deadlock() != null) {
-            // With tryAcquire or a skipped call, no exception shows the cycle
+            // Log the cycle, because tryAcquire and skipped calls throw no exception that would show it
             log.atLevel(deadlockWarnings.isAllowed() ? Level.WARN : Level.DEBUG)
                     .log("{}", refusal.inWords(waiter.resource, between(waiter.since, at)));
             observers.tell(observer -> observer.deadlocked(waiter.resource));
@@ -171,18 +174,17 @@ final class EffectRunner {
         log.atLevel(riskWarnings.isAllowed() ? Level.WARN : Level.DEBUG)
                 .setCause(cause)
                 .log(
-                        "The lease on {} with token {} is at risk: its renewal {}. It is tried again until the deadline.{}",
+                        "The lease on {} with token {} is at risk: its renewal {}." + " The renewal is retried until the deadline.{}",
                         grant.waiter.resource,
                         grant.token(),
-                        cause == null ? "was not answered" : "failed",
+                        cause == null ? "got no response" : "failed",
                         bottleneck == null ? "" : " " + bottleneck);
         observers.tell(observer -> observer.atRisk(grant.waiter.resource, grant.token()));
     }
 
     private void heldLong(Grant grant) {
         log.warn(
-                "The lease on {} with token {} has been held by {} for half of its maximum hold of {}; it ends there."
-                        + " Shorten the work, or raise maximum-hold.",
+                "The lease on {} with token {} has been held by {} for half of its maximum hold of {}," + " after which it ends. Shorten the work, or raise maximum-hold.",
                 grant.waiter.resource,
                 grant.token(),
                 grant.waiter.holder,

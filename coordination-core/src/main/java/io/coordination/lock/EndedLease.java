@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** A lease that is over. {@code since} is the wall clock of the grant; {@code loss} is null if the lease was released. */
+/**
+ * A lease that has ended. {@code since} is the wall-clock time of the grant; {@code loss} is {@code null} if the lease
+ * was released.
+ */
 public record EndedLease(
         Resource resource,
         Holder holder,

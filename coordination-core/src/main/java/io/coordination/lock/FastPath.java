@@ -3,14 +3,15 @@ package io.coordination.lock;
 import io.coordination.time.Moment;
 
 /**
- * Takes and releases a lease within a step, if no other ticket wants it. Only a store in this JVM with the clocks of the manager has
- * one. It never waits, and calls nothing back. If it declines, it has changed nothing, and the {@link LeaseStore} is asked.
+ * Acquires and releases a lease within a step, if no other ticket is waiting for it. Only an in-JVM store that uses the
+ * manager's clocks has a fast path. It never waits and invokes no callbacks. If it declines, it has changed nothing,
+ * and the request goes to the {@link LeaseStore}.
  */
 interface FastPath {
 
-    /** Returns the token base; 0 if it declines. */
+    /** Returns the token base, or 0 if the fast path declines. */
     long tryAcquire(Waiter waiter, Moment now);
 
-    /** Returns false if it declines. */
+    /** Returns false if the fast path declines. */
     boolean tryRelease(Resource resource, Ticket ticket);
 }

@@ -1,13 +1,13 @@
 package io.coordination.lock;
 
 /**
- * Checks tokens before a write. The protected resource refuses every token lower than the largest that it has seen.
+ * Checks tokens before a write. The protected resource rejects every token that is lower than the highest it has seen.
  *
- * <p>Threads: any. Blocking: until the resource has answered.
+ * <p>Thread-safe. Calls block until the resource has responded.
  */
 @FunctionalInterface
 public interface Fence {
 
-    /** Refuses this token and all lower ones from now on, although no later holder has written yet. */
+    /** Rejects this token and all lower tokens from now on, even if no later holder has written yet. */
     void shutOut(Resource resource, FencingToken token);
 }

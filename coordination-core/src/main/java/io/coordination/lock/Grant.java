@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One waiter's turn: from its token until its last handle is closed, or its loss. The {@link ResourceLock} that gave it
- * writes its state; any thread reads it.
+ * The grant of a lock to one waiter, which lasts from the issue of its token until its last handle is closed or the
+ * lease is lost. Only the {@link ResourceLock} that issued the grant writes its state; any thread may read it.
  */
 final class Grant implements Outcome {
 
@@ -21,21 +21,21 @@ final class Grant implements Outcome {
 
     private final short handOver;
 
-    /** Open handles. Changed through {@link #HANDLES} only. */
+    /** The number of open handles. Updated only through {@link #HANDLES}. */
     private volatile int handles = 1;
 
-    /** On the monotonic clock; written before the state that says that it is over. */
+    /** The end time on the monotonic clock. Written before the state that marks the grant as ended. */
     private long endedAt;
 
-    /** LOST and RELEASED are final. */
+    /** LOST and RELEASED are terminal states. */
     private volatile LeaseState state = LeaseState.HELD;
 
     private volatile @Nullable LeaseLoss loss;
 
-    /** Made for the first listener: most leases have none, and are not lost. */
+    /** Created lazily for the first listener, because most leases have no listener and are never lost. */
     private @Nullable LossListeners lossListeners;
 
-    /** Null while the options of the waiter count, from the grant on. */
+    /** Null while the waiter's options apply, measured from the time of the grant. */
     private @Nullable ChangedHold changed;
 
     private record ChangedHold(LockOptions times, long since) {}
@@ -47,15 +47,17 @@ final class Grant implements Outcome {
     boolean warnedOfLongHold;
 
     /**
-     * Whether the thread that blocked for it is taken to be its holder: its handle is open, and no frame was entered. Not volatile, as it is read only
-     * after a long wait.
+     * Whether the thread that blocked for this grant is assumed to be its holder, because its handle is open and no
+     * frame was entered. Not volatile, because it is read only after a long wait.
      */
     boolean isBare;
 
-    /** Made when the search for deadlocks first needs it. */
+    /** Created lazily when the deadlock search first needs it. */
     private @Nullable GrantFrames frames;
 
-    /** The outermost open frame of the thread that acquired it; null if there is none. Only read when the manager closes. */
+    /**
+     * The outermost open frame of the acquiring thread, or null if there is none. Read only when the manager closes.
+     */
     @Nullable
     RunningBody work;
 
@@ -108,7 +110,7 @@ final class Grant implements Outcome {
         return state == LeaseState.LOST || state == LeaseState.RELEASED;
     }
 
-    /** Valid only when the grant is over. */
+    /** Valid only after the grant has ended. */
     Duration heldFor() {
         return Duration.ofNanos(Math.max(0, endedAt - grantedAt.nanos()));
     }
@@ -128,7 +130,7 @@ final class Grant implements Outcome {
         state = LeaseState.LOST;
     }
 
-    /** False if the last handle was closed before. */
+    /** Opens another handle. Returns false if the last handle has already been closed. */
     boolean openHandle() {
         int open = handles;
         while (open > 0 && !HANDLES.compareAndSet(this, open, open + 1)) {
@@ -137,12 +139,12 @@ final class Grant implements Outcome {
         return open > 0;
     }
 
-    /** True for the last handle. */
+    /** Closes a handle. Returns true if it was the last one. */
     boolean closeHandle() {
         return HANDLES.decrementAndGet(this) == 0;
     }
 
-    /** When its lock needs the next step, on the monotonic clock. */
+    /** Returns the time, on the monotonic clock, at which the lock needs its next step. */
     long due() {
         if (isLeftToStore()) {
             return keptUntil();
@@ -157,12 +159,15 @@ final class Grant implements Outcome {
         return Math.min(ofLease, warnedOfLongHold ? heldUntil() : halfOfHold());
     }
 
-    /** Whether only its minimum hold remains, and that needs no further renewal. */
+    /** Returns whether only the minimum hold remains, and it needs no further renewal. */
     boolean isLeftToStore() {
         return storedHold != null && isOver() && !storedHold.needsRenewals();
     }
 
-    /** A lease that was lengthened for a hold is not handed over: after a crash of the next holder it would last too long. */
+    /**
+     * A lease that was extended for a minimum hold is not handed over, because it would last too long if the next
+     * holder crashed.
+     */
     boolean mayHandOverTo(Waiter next, Moment now) {
         return (storedHold == null || storedHold.requestedUntil() == 0) && tenure.mayHandOverTo(next, now);
     }
@@ -171,7 +176,7 @@ final class Grant implements Outcome {
         return new LeaseRequest(waiter.resource, tenure.ticket, length, waiter.holder, now);
     }
 
-    /** Others are kept out until then, even if this grant has ended. */
+    /** Returns the time until which other waiters are excluded, even if this grant has ended. */
     long keptUntil() {
         return holdSince() + hold().minimumHold().toNanos();
     }
@@ -184,7 +189,7 @@ final class Grant implements Outcome {
         return holdSince() + hold().longestHold().toNanos() / 2;
     }
 
-    /** The minimum and the maximum hold. */
+    /** Returns the options that define the minimum and maximum hold. */
     LockOptions hold() {
         return changed == null ? waiter.options : changed.times;
     }

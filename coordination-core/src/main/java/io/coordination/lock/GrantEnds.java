@@ -3,7 +3,10 @@ package io.coordination.lock;
 import io.coordination.time.Moment;
 import java.util.Queue;
 
-/** Ends a grant of a {@link ResourceLock}, and reports that. Only the first end counts: a grant stays with its lock during its minimum hold. */
+/**
+ * Ends a grant of a {@link ResourceLock}, and reports the end. Only the first end has an effect, because a grant stays
+ * with its lock during its minimum hold.
+ */
 final class GrantEnds {
 
     private GrantEnds() {}

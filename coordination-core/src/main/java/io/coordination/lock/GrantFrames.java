@@ -7,14 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The open frames of one grant, by thread. A frame is added only when its thread blocks for another lock. Safe for any thread. */
+/**
+ * The open frames of one grant, by thread. A frame is added only when its thread blocks for another lock. Thread-safe.
+ */
 final class GrantFrames {
 
     private final Map<Thread, Set<Entry>> byThread = new HashMap<>(2);
 
     interface Entry {
 
-        /** False if the handle of the frame was closed early. */
+        /** Returns false if the frame's handle was closed early. */
         boolean keepsGrant();
     }
 

@@ -11,7 +11,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The progress of one call through its {@link LockSet}: the leases that it has, and the time that is left. One thread at a time uses it. */
+/**
+ * Tracks the progress of one call through its {@link LockSet}: the leases acquired so far, and the remaining time. Used
+ * by one thread at a time.
+ */
 final class GroupAcquisition {
     private final LockSet locks;
     private final Set<Resource> reentered;
@@ -23,12 +26,14 @@ final class GroupAcquisition {
     private final Map<Resource, Lease> taken = new LinkedHashMap<>();
     private final List<Runnable> lossListenerRemovals = new ArrayList<>();
 
-    /** The wait that the latest request was given. */
+    /** The maximum wait of the most recent request. */
     private long nanosLeft;
 
     /**
-     * @param reentered resources whose leases belong to other work too
-     * @param onLoss runs on the manager's executor if a lease is lost before the call has all of them
+     * Creates the tracker.
+     *
+     * @param reentered the resources whose leases are shared with other work
+     * @param onLoss runs on the manager's executor if a lease is lost before the call has acquired all of them
      */
     GroupAcquisition(LockSet locks, Set<Resource> reentered, TimeSource time, Runnable onLoss) {
         this.locks = locks;
@@ -49,10 +54,10 @@ final class GroupAcquisition {
         return locks.resources().get(taken.size());
     }
 
-    /** The options of the next resource, with the time until the deadline as its wait. */
+    /** Returns the options for the next resource, with the time until the deadline as the maximum wait. */
     LockOptions nextOptions() {
         if (waitNanos > 0 && !taken.isEmpty()) {
-            // Never zero: a single attempt waits for the store's answer, also past the deadline
+            // Never zero, because a single attempt waits for the store's response even past the deadline
             nanosLeft = Math.max(1, waitNanos - (time.nanos() - began));
         }
         LockOptions options = locks.options().get(taken.size()).withWaitAtMost(Duration.ofNanos(nanosLeft));
@@ -69,7 +74,8 @@ final class GroupAcquisition {
 
     private void watch(Lease lease) {
         if (lease instanceof LeaseHandle handle) {
-            // Removable, because a grant takes a limited number of listeners, and may be re-entered in a loop
+            // The listener must be removable, because a grant accepts a limited number of listeners and may be
+            // re-entered in a loop
             LossListeners listeners = handle.grant().lossListeners();
             Consumer<LeaseLoss> listener = loss -> lease.onLost(same -> onLoss.run());
             listeners.add(listener);
@@ -79,7 +85,7 @@ final class GroupAcquisition {
         }
     }
 
-    /** Returns all leases as one. Throws {@link LeaseLostException} if one of them is already lost. */
+    /** Returns all leases combined into one. Throws {@link LeaseLostException} if one of them has already been lost. */
     Lease finish() {
         LeaseGroup group = new LeaseGroup(taken);
         group.throwIfLost();
@@ -87,7 +93,10 @@ final class GroupAcquisition {
         return group;
     }
 
-    /** Closes the leases without their minimum hold, as no work was done under them. The result is only for awaiting the releases. */
+    /**
+     * Closes the leases without their minimum hold, because no work was done under them. The result serves only to
+     * await the releases.
+     */
     Lease giveBack() {
         lossListenerRemovals.forEach(Runnable::run);
         for (int i = taken.size() - 1; i >= 0; i--) {
@@ -101,7 +110,7 @@ final class GroupAcquisition {
         return group;
     }
 
-    /** Returns the loss that has ended the wait; null if no lease is lost. */
+    /** Returns the loss that ended the wait, or null if no lease was lost. */
     @Nullable
     LeaseLostException loss() {
         try {
@@ -113,15 +122,13 @@ final class GroupAcquisition {
     }
 
     /**
-     * Returns the exception for the caller. A store that had only the end of the wait to answer does not count as unavailable: the caller might
-     * otherwise go on without its locks although the store works.
+     * Returns the exception for the caller. A store that had only the last part of the wait to respond does not count
+     * as unavailable; otherwise the caller might proceed without its locks even though the store works.
      */
     LockNotAcquiredException explain(LockNotAcquiredException refused) {
         if (isStoreFailure(refused) && refused.getCause() instanceof TimeoutException && nanosLeft < waitNanos / 2) {
             Refusal late = Refusal.busy(null)
-                    .withBottleneck("The locks before it in the same call (" + taken.size() + " of "
-                            + locks.resources().size()
-                            + ") took most of that time. Raise wait-at-most, or lock fewer resources in one call.");
+                    .withBottleneck("The preceding locks in the same call (" + taken.size() + " of " + locks.resources().size() + ") took most of that time. Raise wait-at-most, or lock fewer resources in one call.");
             return new LockNotAcquiredException(refused.resource(), late, Duration.ofNanos(time.nanos() - began));
         }
         return refused;
