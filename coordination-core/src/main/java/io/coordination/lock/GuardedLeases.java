@@ -7,10 +7,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Passes new leases to their callers after the check of the {@link LeaseGuard}, if there is one. Re-entry needs no check. */
+/** Hands new leases to their callers once the {@link LeaseGuard}, if any, has checked them. Re-entry needs no check. */
 record GuardedLeases(@Nullable LeaseGuard guard) {
 
-    /** @param lease a handle, or a group of handles; the caller releases it after an exception */
+    /** @param lease a handle or a group of handles; the caller must release it if this method throws */
     void await(Lease lease) throws InterruptedException {
         CompletableFuture<?> check = check(lease);
         try {
@@ -22,7 +22,7 @@ record GuardedLeases(@Nullable LeaseGuard guard) {
         }
     }
 
-    /** Blocks until the waiter has its outcome. The guard may refuse it meanwhile. */
+    /** Blocks until the waiter has an outcome. The guard may refuse the waiter in the meantime. */
     Outcome outcomeOf(Waiter waiter, BiConsumer<Waiter, Refusal> refuse)
             throws InterruptedException, ExecutionException {
         if (guard == null || waiter.isDone() || !guard.guards(waiter.resource.name())) {
@@ -37,7 +37,10 @@ record GuardedLeases(@Nullable LeaseGuard guard) {
         }
     }
 
-    /** Completes the result with the lease, or releases the lease. {@code onReady} runs before the caller can use it. */
+    /**
+     * Completes the result with the lease, or releases the lease. {@code onReady} runs before the caller can use the
+     * lease.
+     */
     void complete(CompletableFuture<Lease> result, LeaseHandle lease, Consumer<LeaseHandle> onReady) {
         CompletableFuture<?> check = check(lease);
         if (check == null) {

@@ -6,12 +6,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 
-/** Knows how much of a minimum hold the store keeps without its holder, and warns of a longer hold once for each lock name. Safe for any thread. */
+/**
+ * Determines how much of a minimum hold the store can enforce without the holder, and warns once per lock name about a
+ * longer hold. Thread-safe.
+ */
 final class HoldLimit {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.lock");
 
-    /** Names may contain ids, so further names get no warning. */
+    /** Lock names may contain ids, so no warnings are logged beyond this many names. */
     private static final int MAXIMUM_WARNINGS = 100;
 
     private final Duration longestLease;

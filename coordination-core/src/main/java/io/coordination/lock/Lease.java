@@ -6,15 +6,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * The right to a resource for a limited time. It belongs to its handle, not to a thread: any thread may use and close it.
+ * The right to use a resource for a limited time. A lease belongs to its handle, not to a thread: any thread may use
+ * and close it.
  *
- * <p>A lease renews itself until it is closed or its maximum hold has passed. It can end before: the machine pauses, the network or the store fails.
- * Then {@link #token()} protects the data, and {@link #ensureHeld()} and {@link #onLost} tell the holder.
+ * <p>A lease is renewed automatically until it is closed or its maximum hold has elapsed. It can end earlier if the
+ * machine pauses or the network or store fails. In that case, {@link #token()} protects the data, and
+ * {@link #ensureHeld()} and {@link #onLost} notify the holder.
  *
- * <p>A call that locks several resources has one lease for all of them. It is lost as soon as one of them is lost, and closing it releases all.
- * {@link #byResource()} has the single leases. {@link #resource()} and {@link #token()} describe only the first one.
+ * <p>A call that locks several resources has one lease for all of them. That lease is lost as soon as any of them is
+ * lost, and closing it releases them all. {@link #byResource()} returns the individual leases. {@link #resource()} and
+ * {@link #token()} describe only the first one.
  *
- * <p>Threads: any. Blocking: only {@link #closeAndWait}.
+ * <p>Leases are thread-safe. Only {@link #closeAndWait} blocks.
  */
 public interface Lease extends AutoCloseable {
 
@@ -22,51 +25,62 @@ public interface Lease extends AutoCloseable {
 
     Holder holder();
 
-    /** {@return the number of this grant; higher than those of all earlier grants of the resource} */
+    /** {@return the fencing token of this grant, which is higher than those of all earlier grants of the resource} */
     FencingToken token();
 
     /**
-     * {@return the lease of each resource that the call has locked, in the order of acquisition} Each has its own token. The map cannot be changed,
-     * and has one entry if the call has locked one resource.
+     * {@return the lease of each resource that the call has locked, in acquisition order} Each lease has its own token.
+     * The map is unmodifiable, and has a single entry if the call locked one resource.
      */
     default Map<Resource, Lease> byResource() {
         return Map.of(resource(), this);
     }
 
-    /** {@return the present state, by the clocks of this machine; asks no other process} */
+    /** {@return the current state, according to the local clocks and without contacting another process} */
     LeaseState state();
 
-    /** {@return the time left without a further renewal, by this machine's own clocks; zero when lost or released} */
+    /**
+     * {@return the time remaining without a further renewal, according to the local clocks; zero if the lease was lost
+     * or released}
+     */
     Duration remaining();
 
     /** Throws {@link LeaseLostException} if the lease was lost, and {@link IllegalStateException} if this handle was closed. */
     void ensureHeld();
 
-    /** Calls {@code listener} once when the lease is lost, on the manager's executor; at once if it is lost already. Its exceptions are logged. */
+    /**
+     * Calls {@code listener} once, on the manager's executor, when the lease is lost, or immediately if it is already
+     * lost. Exceptions thrown by the listener are logged.
+     */
     void onLost(Consumer<? super LeaseLoss> listener);
 
     /**
-     * Replaces the {@link LockOptions#minimumHold} and the {@link LockOptions#maximumHold} of this grant, both counted from now. A shorter minimum
-     * hold does not replace one that the store has already: that one applies if this instance ends first. Throws as {@link #ensureHeld}.
+     * Replaces the {@link LockOptions#minimumHold} and the {@link LockOptions#maximumHold} of this grant, both measured
+     * from now. A shorter minimum hold does not replace a longer one that is already in the store, which still applies
+     * if this instance terminates first. Throws the same exceptions as {@link #ensureHeld}.
      */
     default void holdFor(Duration atLeast, Duration atMost) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not pass holdFor on to its lease.");
+        throw new UnsupportedOperationException(getClass().getName() + " does not delegate holdFor to its lease.");
     }
 
-    /** Another handle on the same grant, with the same token. The grant ends with its last handle. Throws as {@link #ensureHeld}. */
+    /**
+     * Returns another handle on the same grant, with the same token. The grant ends when its last handle is closed.
+     * Throws the same exceptions as {@link #ensureHeld}.
+     */
     Lease reenter();
 
     /**
-     * Binds the lease to the calling thread until the frame is closed on it. Within the frame, acquiring the same resource re-enters, and
-     * {@link DistributedLockManager#current()} returns this lease.
+     * Binds the lease to the calling thread until that thread closes the frame. Within the frame, acquiring the same
+     * resource re-enters the lock, and {@link DistributedLockManager#current()} returns this lease.
      */
     LeaseFrame enter();
 
     /**
-     * As {@link #enter}, for each stretch of work that moves between threads, such as a coroutine. It never blocks or throws, and a loss does not
-     * interrupt the thread. A lost lease is bound too, so that checks on the thread notice the loss.
+     * Like {@link #enter}, but for each segment of work that moves between threads, such as a coroutine. It never
+     * blocks or throws, and a loss does not interrupt the thread. A lost lease is bound too, so that checks on the
+     * thread detect the loss.
      *
-     * @return the action that unbinds the lease, to be run on the same thread
+     * @return an action that unbinds the lease, to be run on the same thread
      */
     default Runnable attach() {
         try {
@@ -76,23 +90,31 @@ public interface Lease extends AutoCloseable {
         }
     }
 
-    /** Gives this handle up; the last one ends the grant. Further calls do nothing. Never throws, and never blocks: the store learns of it a moment later. */
+    /**
+     * Closes this handle. Closing the last handle ends the grant, and further calls have no effect. Never throws or
+     * blocks: the store is notified asynchronously.
+     */
     @Override
     void close();
 
     /**
-     * As {@link #close}, and waits up to 2 s until the store has released the lock, so that another instance can take it. An interrupt does not end the
-     * wait, and stays set. During a minimum hold, it waits until the store has that hold instead. There is no wait if the lock stays in this instance for
-     * another handle or a waiter.
+     * Like {@link #close}, but waits up to 2 s for the store to release the lock, so that another instance can acquire
+     * it. The wait is uninterruptible and preserves the interrupt status. During a minimum hold, it waits until the
+     * store has recorded the hold instead. It does not wait if this instance keeps the lock for another handle or a
+     * waiter.
      *
-     * @return false if the store has failed or not answered in time; the request is then repeated in the background
+     * @return false if the store failed or did not respond in time, in which case the request is retried in the
+     *     background
      */
     default boolean closeAndWait() {
         close();
         return true;
     }
 
-    /** As {@link #closeAndWait}, without blocking. The future never fails. If it has to wait, it completes on the manager's executor. */
+    /**
+     * Like {@link #closeAndWait}, but does not block. The future never fails. If it has to wait, it completes on the
+     * manager's executor.
+     */
     default CompletableFuture<Boolean> closeAsync() {
         close();
         return CompletableFuture.completedFuture(true);

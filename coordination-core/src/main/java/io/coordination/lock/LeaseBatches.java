@@ -4,35 +4,37 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sends many requests to a {@link BlockingLeaseStore} at once. The rules of that store hold for each request.
+ * Sends batches of requests to a {@link BlockingLeaseStore}. The contract of that store applies to each request.
  *
- * <p>Threads: called from several at once. Blocking: until the store has answered, or a timeout of its own, unless it {@link #isAsynchronous}. Each method returns one future
- * for each request, in their order. A future may complete after the call has returned, but must do so within the store's timeout.
+ * <p>Methods are called concurrently. Unless the store {@link #isAsynchronous}, they block until the store responds or
+ * its own timeout expires. Each method returns one future per request, in request order. A future may complete after
+ * the call has returned, but must do so within the store's timeout.
  *
- * <p>Failure: a request that fails alone fails only its future. An exception fails all. The store may have done the work in both cases.
+ * <p>If a single request fails, only its future fails. An exception fails all requests. In both cases, the store may
+ * have done the work.
  *
- * <p>Duplicates and order: acquisitions and releases name a resource at most once in a batch, and the next one for that resource is sent
- * after its future has completed. Renewals have no order.
+ * <p>A batch of acquisitions or releases contains each resource at most once, and the next request for a resource is
+ * sent only after the previous future has completed. Renewals are unordered.
  */
 public interface LeaseBatches {
 
-    /** No batch has more requests. */
+    /** The maximum number of requests in a batch. */
     int MAXIMUM_SIZE = 1_000;
 
     /**
-     * Whether all methods return at once. They are then called on the thread that brings a request, and the thread that completes a future
-     * tells the lock manager. That saves two changes of thread.
+     * Whether all methods return immediately. If so, they are called on the thread that submits a request, and the
+     * thread that completes a future notifies the lock manager. This saves two thread switches.
      */
     default boolean isAsynchronous() {
         return false;
     }
 
-    /** As {@link BlockingLeaseStore#acquire} for each request. */
+    /** The batch form of {@link BlockingLeaseStore#acquire}. */
     List<CompletableFuture<AcquireAnswer>> acquire(List<LeaseRequest> requests) throws Exception;
 
-    /** As {@link BlockingLeaseStore#renew} for each request. */
+    /** The batch form of {@link BlockingLeaseStore#renew}. */
     List<CompletableFuture<RenewAnswer>> renew(List<LeaseRequest> requests) throws Exception;
 
-    /** As {@link BlockingLeaseStore#release} for each request. */
+    /** The batch form of {@link BlockingLeaseStore#release}. */
     List<CompletableFuture<ReleaseAnswer>> release(List<LeaseRelease> releases) throws Exception;
 }

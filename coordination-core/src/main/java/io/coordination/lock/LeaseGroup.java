@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/** The leases of one {@link LockSet} as one lease. It is held only while all of them are. */
+/** Combines the leases of a {@link LockSet} into one lease, which is held only while all of them are. */
 final class LeaseGroup implements Lease {
     private static final List<LeaseState> WORST_FIRST =
             List.of(LeaseState.LOST, LeaseState.RELEASED, LeaseState.AT_RISK, LeaseState.HELD);
@@ -21,7 +21,7 @@ final class LeaseGroup implements Lease {
     private final Map<Resource, Lease> byResource;
     private final List<Lease> leases;
 
-    /** @param byResource in the order of acquisition; must not change afterwards */
+    /** @param byResource the leases in acquisition order; must not be modified afterwards */
     LeaseGroup(Map<Resource, Lease> byResource) {
         this.byResource = Collections.unmodifiableMap(byResource);
         this.leases = List.copyOf(byResource.values());
@@ -143,7 +143,7 @@ final class LeaseGroup implements Lease {
         return () -> frames.forEach(LeaseFrame::leave);
     }
 
-    /** Closes all frames, also after one has reported a loss. */
+    /** Closes all frames, even if one of them reports a loss. */
     private static void leave(Deque<LeaseFrame> frames) {
         LeaseLostException firstLoss = null;
         for (LeaseFrame frame : frames) {
@@ -158,7 +158,7 @@ final class LeaseGroup implements Lease {
         }
     }
 
-    /** Closes the first lease last, so that its next holder finds the others free. */
+    /** Closes the first lease last, so that its next holder finds the other resources free. */
     @Override
     public void close() {
         for (int i = leases.size() - 1; i >= 0; i--) {
@@ -166,7 +166,7 @@ final class LeaseGroup implements Lease {
         }
     }
 
-    /** Closes all leases before it waits, so that their releases share a call of the store. */
+    /** Closes all leases before waiting, so that their releases share one call to the store. */
     @Override
     public boolean closeAndWait() {
         close();

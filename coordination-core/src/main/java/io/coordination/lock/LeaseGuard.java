@@ -5,22 +5,26 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Delays the use of new leases until the work of earlier holders is undone. Durable operations implement it. Not for applications.
+ * Delays the use of new leases until the work of previous holders has been rolled back. Implemented by durable
+ * operations; for internal use only.
  *
- * <p>Threads: called on the thread that asks for the locks, or on the manager's executor. Blocking: must not.
+ * <p>Methods are called on the thread that requests the locks or on the manager's executor, and must not block.
  */
 public interface LeaseGuard {
 
-    /** {@return whether leases of this lock name need a check} Called for each acquisition, so it must be quick. */
+    /** {@return whether leases with this lock name need a check} Called for each acquisition, so it must be fast. */
     boolean guards(String name);
 
-    /** Completes when the leases may be used. If it fails, they are released, and the caller gets the exception. */
+    /**
+     * Returns a future that completes when the leases may be used. If it fails, the leases are released and the caller
+     * receives the exception.
+     */
     CompletableFuture<?> check(List<Lease> leases);
 
     /**
-     * The calling thread begins to block for a guarded lock. Returns the action to run when that is over.
+     * Called when the current thread starts to block on a guarded lock. Returns an action to run when the wait ends.
      *
-     * @param refuse ends the wait as busy, with sentences for the exception
+     * @param refuse ends the wait as busy, with an explanation for the exception message
      */
     Runnable waits(Consumer<String> refuse);
 }

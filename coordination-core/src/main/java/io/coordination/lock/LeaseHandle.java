@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One handle on a grant. */
+/** A handle on a grant. */
 final class LeaseHandle implements Lease {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
@@ -30,22 +30,24 @@ final class LeaseHandle implements Lease {
     private static final AtomicIntegerFieldUpdater<LeaseHandle> CLOSED =
             AtomicIntegerFieldUpdater.newUpdater(LeaseHandle.class, "closed");
 
-    /** In real time: it bounds the wait of a caller also if the manager is closed, or its clock stands still. */
+    /**
+     * Measured in real time, so that it bounds a caller's wait even if the manager is closed or its clock is frozen.
+     */
     private static final long CONFIRMATION_TIMEOUT = TimeUnit.SECONDS.toNanos(2);
 
     private final Grant grant;
     private final Manager manager;
 
-    /** 1 once closed. Changed through {@link #CLOSED} only. */
+    /** Set to 1 once closed. Updated only through {@link #CLOSED}. */
     private volatile int closed;
 
-    /** Counts the closed handles of the thread that blocked for this one; null if none did. */
+    /** Counts the closed handles of the thread that blocked to acquire this handle. Null if no thread blocked. */
     private @Nullable AtomicInteger closedOfThread;
 
     /**
      * The parts of a manager that its handles use.
      *
-     * @param callbacks wraps a task on the calling thread, so that it later runs where callbacks of users run
+     * @param callbacks wraps a task on the calling thread so that it later runs on the executor for user callbacks
      */
     record Manager(
             TimeSource time,
@@ -60,7 +62,7 @@ final class LeaseHandle implements Lease {
         this.manager = manager;
     }
 
-    /** Runs the action for a handle, or for each handle of a group. Leases of other types are left out. */
+    /** Runs the action for a handle, or for each handle of a group. Leases of other types are skipped. */
     static void forEach(Lease lease, Consumer<LeaseHandle> action) {
         if (lease instanceof LeaseHandle handle) {
             action.accept(handle);
@@ -103,7 +105,7 @@ final class LeaseHandle implements Lease {
         if (!grant.isOver() && !isClosed()) {
             Moment now = manager.time.now();
             if (grant.tenure.isOver(now)) {
-                // That is final, whatever the clock says next
+                // The loss is final, even if the clock later moves back
                 step((lock, later) -> lock.loseIfOver(now));
             }
         }
@@ -152,7 +154,10 @@ final class LeaseHandle implements Lease {
         manager.holdLimit.warnIfExceeded(grant, atLeast);
     }
 
-    /** Writes the minimum hold into the store. Called when the caller gets the lease, and with several locks when it has all of them. */
+    /**
+     * Writes the minimum hold to the store. Called when the caller receives the lease or, for several locks, when it
+     * has all of them.
+     */
     void storeHold() {
         Duration minimumHold = grant.waiter.options.minimumHold();
         if (!minimumHold.isZero()) {
@@ -166,7 +171,7 @@ final class LeaseHandle implements Lease {
         ensureHeld();
         if (!grant.openHandle()) {
             throw new IllegalStateException(
-                    "The lease on " + resource() + " was released meanwhile. Acquire a new one.");
+                    "The lease on " + resource() + " was released in the meantime. Acquire a new one.");
         }
         return new LeaseHandle(grant, manager);
     }
@@ -184,7 +189,8 @@ final class LeaseHandle implements Lease {
     }
 
     LeaseFrame push(OnLost onLost) {
-        // From now on only frames tell who holds it: a lease that outlives its frame belongs to asynchronous work
+        // From now on, only frames identify the holding thread: a lease that outlives its frame belongs to asynchronous
+        // work
         grant.isBare = false;
         return manager.frames.push(this, onLost);
     }
@@ -199,14 +205,17 @@ final class LeaseHandle implements Lease {
         }
     }
 
-    /** As {@link #close}, for a lease under which no work was done. If this is the last handle, the minimum hold does not apply. */
+    /**
+     * Like {@link #close}, for a lease under which no work was done. If this is the last handle, the minimum hold does
+     * not apply.
+     */
     void closeUnused() {
         if (closeHandle()) {
             step((lock, now) -> lock.giveUp(grant.waiter, now));
         }
     }
 
-    /** As {@link #closeUnused}, and also ends the minimum hold of a grant that is over. */
+    /** Like {@link #closeUnused}, but also ends the minimum hold of a grant that has already ended. */
     void closeWithoutHold() {
         if (closeHandle() || grant.isOver()) {
             step((lock, now) -> lock.giveUp(grant.waiter, now));
@@ -223,7 +232,7 @@ final class LeaseHandle implements Lease {
             InterruptibleThread.interruptAgain();
             return isReleased;
         } catch (ExecutionException | TimeoutException unconfirmed) {
-            // Later waits for the same release end at once
+            // Later waits for the same release return immediately
             confirmation.complete(false);
             return false;
         }
@@ -235,7 +244,7 @@ final class LeaseHandle implements Lease {
         if (confirmation.isDone()) {
             return confirmation.copy();
         }
-        // Stages of the caller must not run on the threads of the store
+        // The caller's stages must not run on the store's threads
         CompletableFuture<Boolean> result = new CompletableFuture<>();
         Runnable callback = manager.callbacks.apply(() -> result.complete(confirmation.join()));
         Object unused = bounded(confirmation).thenRun(callback).exceptionally(rejected -> {
@@ -266,15 +275,15 @@ final class LeaseHandle implements Lease {
         manager.workListeners.beforeWork(this, grant.grantedAt.nanos());
     }
 
-    /** Marks the calling thread as the holder, before it gets the handle. */
+    /** Marks the calling thread as the holder before it receives the handle. */
     void belongsToCallingThread() {
         closedOfThread = manager.frames.countHandle();
-        // A permit may be granted before its caller has begun to block
+        // A permit may be granted before its caller has started to block
         grant.waiter.thread = RunningBody.thread();
         grant.isBare = true;
     }
 
-    /** True if this call has closed the last handle of the grant. */
+    /** Returns true if this call closed the last handle of the grant. */
     private boolean closeHandle() {
         if (!CLOSED.compareAndSet(this, 0, 1)) {
             return false;

@@ -1,16 +1,16 @@
 package io.coordination.lock;
 
-/** A lease has ended before it was released. */
+/** Describes a lease that ended before it was released. */
 public record LeaseLoss(Resource resource, FencingToken token, Holder holder, Reason reason) {
 
     public enum Reason {
-        /** Its deadline passed, on the holder's own clock, without a successful renewal. */
+        /** The deadline passed on the holder's clock without a successful renewal. */
         EXPIRED("its deadline passed without a successful renewal"),
-        /** The store said that another process holds the resource, or that none does. */
-        TAKEN("the store no longer knows it"),
-        /** It was held for longer than the maximum hold. */
+        /** The store reported that the resource is held by another process, or not held at all. */
+        TAKEN("the store no longer has a record of it"),
+        /** The lease was held for longer than the maximum hold. */
         MAXIMUM_HOLD("it was held for longer than its maximum hold"),
-        /** {@link DistributedLockManager#revoke} ended it. */
+        /** The lease was ended by {@link DistributedLockManager#revoke}. */
         REVOKED("it was revoked");
 
         private final String words;

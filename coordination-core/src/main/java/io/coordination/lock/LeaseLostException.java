@@ -2,7 +2,10 @@ package io.coordination.lock;
 
 import io.coordination.CoordinationException;
 
-/** The lease under which work runs is lost. Another process may have acted on the resource meanwhile. */
+/**
+ * Thrown when the lease under which work is running has been lost. Another process may have acted on the resource in
+ * the meantime.
+ */
 public final class LeaseLostException extends CoordinationException {
 
     private static final long serialVersionUID = 1L;
@@ -11,9 +14,7 @@ public final class LeaseLostException extends CoordinationException {
 
     LeaseLostException(LeaseLoss loss) {
         super(
-                loss.inWords()
-                        + " Another may have acted on it since: treat what was done under it as not done unless the"
-                        + " resource checked the token. Renew more reliably, lengthen the lease or shorten the work.",
+                loss.inWords() + " Another holder may have acted on the resource since then." + " Treat the work done under this lease as not done, unless the resource checked the" + " token. Renew more reliably, lengthen the lease or shorten the work.",
                 null);
         this.loss = loss;
     }

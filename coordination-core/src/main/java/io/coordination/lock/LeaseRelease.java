@@ -1,4 +1,4 @@
 package io.coordination.lock;
 
-/** A request to end the acquisition of a ticket, whether it holds the lease or waits for it. */
+/** A request to end a ticket's acquisition, whether the ticket holds the lease or is waiting for it. */
 public record LeaseRelease(Resource resource, Ticket ticket) {}

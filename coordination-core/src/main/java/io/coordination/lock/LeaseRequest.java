@@ -5,11 +5,14 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An attempt to obtain or renew a lease. All attempts of one acquisition have the same ticket. {@code sentAt} is on the clocks of the sender.
+ * An attempt to acquire or renew a lease. All attempts of one acquisition have the same ticket. {@code sentAt} is
+ * measured on the sender's clocks.
  *
- * @param permit null, unless any free permit of a lock will do. It is then the permit that {@code resource} stands for, where the store may begin a
- *     search: it answers {@link AcquireAnswer.PermitGranted} or {@link AcquireAnswer.NoFreePermit}, and the ticket joins no queue. A store may also
- *     ignore it, and answer for {@code resource} as usual. If a search is repeated and obtains a second permit, that one is left to expire.
+ * @param permit null unless any free permit of a lock is acceptable. In that case, it is the permit that
+ *     {@code resource} represents, where the store may start a search. The store then responds with
+ *     {@link AcquireAnswer.PermitGranted} or {@link AcquireAnswer.NoFreePermit}, and the ticket joins no queue. A store
+ *     may also ignore the permit and respond for {@code resource} as usual. If a repeated search obtains a second
+ *     permit, that permit is left to expire.
  */
 public record LeaseRequest(
         Resource resource,

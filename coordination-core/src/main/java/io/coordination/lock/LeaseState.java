@@ -2,12 +2,12 @@ package io.coordination.lock;
 
 /** The state of a lease, as far as its holder knows. */
 public enum LeaseState {
-    /** Held: the deadline lies ahead. */
+    /** The lease is held, and its deadline has not passed. */
     HELD,
-    /** Held, but the last renewal failed or was not answered. Renewal goes on; the deadline decides. */
+    /** The lease is held, but the last renewal failed or got no response. Renewal is retried until the deadline. */
     AT_RISK,
-    /** Ended without a release. Another process may hold the resource now. Final. */
+    /** The lease ended without being released, and another process may now hold the resource. This state is final. */
     LOST,
-    /** Released by its holder. Final. */
+    /** The lease was released by its holder. This state is final. */
     RELEASED
 }

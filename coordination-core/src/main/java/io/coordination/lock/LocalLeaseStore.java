@@ -13,12 +13,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store in this JVM, shared by several managers. It answers inside the call. It keeps a few hundred unused records at most, or as many as were in
- * use, and can forget them because token bases come from one clock for all resources. Safe for any thread.
+ * An in-memory store that several managers in this JVM can share. It replies synchronously. It keeps at most a few
+ * hundred unused records, or as many as were in use, and can evict them because the token bases of all resources come
+ * from one clock. Thread-safe.
  */
 public final class LocalLeaseStore implements LeaseStore, WakeUps {
 
-    /** So many unused records may stay. */
+    /** The number of records at which unused records are first evicted. */
     static final int FIRST_LOOK = 256;
 
     private static final ReleaseAnswer RELEASED = new ReleaseAnswer.Released();
@@ -30,7 +31,7 @@ public final class LocalLeaseStore implements LeaseStore, WakeUps {
     private final int firstLook;
     private final AtomicInteger lookAt;
 
-    /** Measures leases by {@code time}, which the managers use as well. */
+    /** Creates a store that measures leases with {@code time}, which the managers must also use. */
     public LocalLeaseStore(TimeSource time) {
         this(time, FIRST_LOOK);
     }
@@ -118,12 +119,12 @@ public final class LocalLeaseStore implements LeaseStore, WakeUps {
         return () -> listeners.remove(listener);
     }
 
-    /** {@return how many resources are held or waited for, with some that were a moment ago} */
+    /** {@return the number of resources that are held or waited for, including some that recently were} */
     public int size() {
         return records.size();
     }
 
-    /** Null for a manager with other clocks. */
+    /** Returns null for a manager with a different time source. */
     @Nullable
     FastPath fastPath(TimeSource ofManager) {
         return ofManager.equals(time) ? new WithinStep() : null;
@@ -136,7 +137,7 @@ public final class LocalLeaseStore implements LeaseStore, WakeUps {
             LocalRecord record = records.get(waiter.resource);
             if (record == null) {
                 if (records.size() >= lookAt.get()) {
-                    // A look at all records takes too long for a step
+                    // Sweeping all records takes too long for a step
                     return 0;
                 }
                 record = records.computeIfAbsent(waiter.resource, resource -> new LocalRecord());
@@ -158,7 +159,7 @@ public final class LocalLeaseStore implements LeaseStore, WakeUps {
         }
     }
 
-    /** Looks at all records, but so rarely that each new record pays for a few looks only. */
+    /** Scans all records, but rarely enough that the amortized cost per new record is constant. */
     private void forgetSomeIfGrown(Moment now) {
         int limit = lookAt.get();
         if (records.size() < limit || !lookAt.compareAndSet(limit, Integer.MAX_VALUE)) {

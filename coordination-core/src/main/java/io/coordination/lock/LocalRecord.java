@@ -7,13 +7,13 @@ import java.time.Duration;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The lease of one resource in the store of this JVM, and the queue for it. Used under its monitor. */
+/** The lease and wait queue of one resource in the in-memory store. Guarded by its own monitor. */
 final class LocalRecord {
 
-    /** How long a free lease is kept for the first waiter once it has been woken. */
+    /** How long a free lease is reserved for the first waiter once it has been woken. */
     static final long RESERVATION = Duration.ofMillis(250).toNanos();
 
-    /** How long a waiter keeps its place in the queue after the time to ask again. */
+    /** How long a waiter keeps its place in the queue after its retry is due. */
     private static final long PATIENCE = Duration.ofSeconds(1).toNanos();
 
     private @Nullable Ticket owner;
@@ -21,10 +21,13 @@ final class LocalRecord {
     private long base;
     private long until;
 
-    /** Since when the lease is free, or kept for the present first waiter. Only of use with a queue. */
+    /**
+     * The time since which the lease has been free, or reserved for the current first waiter. Relevant only if there is
+     * a queue.
+     */
     private long freeSince;
 
-    /** Whether the store has dropped this record: the caller takes a new one. */
+    /** Whether the store has evicted this record, in which case the caller must look up a new one. */
     boolean forgotten;
 
     /** Waiting requests, with the time at which each one expires. */
@@ -81,7 +84,7 @@ final class LocalRecord {
         return new RenewAnswer.Renewed(request.sentAt(), othersWait(request.ticket()));
     }
 
-    /** Returns whether other waiters are left. */
+    /** Returns whether other waiters remain. */
     boolean release(Ticket ticket, TimeSource time) {
         queue.remove(ticket);
         boolean othersWait = !queue.isEmpty();
@@ -114,7 +117,7 @@ final class LocalRecord {
         return owner == null;
     }
 
-    /** Whether no earlier ticket waits. A waiter that has not come within its reservation loses its place. */
+    /** Whether no earlier ticket is waiting. A waiter that does not retry within its reservation loses its place. */
     boolean isNext(Ticket ticket, Moment now) {
         while (!queue.isEmpty()) {
             Ticket first = queue.firstKey();
@@ -139,7 +142,7 @@ final class LocalRecord {
         prolong(lease, now);
     }
 
-    /** A lease never becomes shorter. */
+    /** Extends the lease, but never shortens it. */
     private void prolong(Duration lease, Moment now) {
         until = Math.max(until, now.nanos() + lease.toNanos());
     }

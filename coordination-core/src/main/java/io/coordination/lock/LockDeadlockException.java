@@ -3,8 +3,9 @@ package io.coordination.lock;
 import java.time.Duration;
 
 /**
- * A caller was refused a lock, because it and other callers waited for each other's locks. The message shows the cycle, and the reason is
- * {@link LockNotAcquiredException.Reason#BUSY}. The other callers go on when this one has released the locks that it holds. After that it may try again.
+ * Thrown when a caller is refused a lock because it and other callers are waiting for each other's locks. The message
+ * shows the cycle, and the reason is {@link LockNotAcquiredException.Reason#BUSY}. The other callers continue once this
+ * caller has released its locks, after which it may retry.
  */
 public final class LockDeadlockException extends LockNotAcquiredException {
 

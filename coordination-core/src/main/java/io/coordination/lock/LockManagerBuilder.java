@@ -16,8 +16,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds a {@link DistributedLockManager}. By default it has a store in this JVM, the clocks of this machine, and a timer thread that exists only
- * while it is needed. Not safe for several threads.
+ * Builds a {@link DistributedLockManager}. By default, the manager uses an in-memory store, the system clocks, and a
+ * timer thread that exists only while it is needed. Not thread-safe.
  */
 public final class LockManagerBuilder {
 
@@ -46,75 +46,87 @@ public final class LockManagerBuilder {
     @Nullable
     Scheduler scheduler;
 
-    /** The name of this instance; managers that share a store need different ones. */
+    /** Sets the node id of this instance. Managers that share a store must have different node ids. */
     public LockManagerBuilder nodeId(String value) {
         nodeId = Objects.requireNonNull(value, "nodeId");
         return this;
     }
 
-    /** The process of the manager, if it is known already. By default it is made of the node id and the clock. */
+    /**
+     * Sets the manager's process id, if it is already known. By default, it is derived from the node id and the clock.
+     */
     public LockManagerBuilder process(ProcessId value) {
         process = Objects.requireNonNull(value, "process");
         return this;
     }
 
-    /** The clock of the tickets. If the store draws token bases in the same process, both need the same clock. */
+    /**
+     * Sets the clock for tickets. If the store issues token bases in the same process, both must use the same clock.
+     */
     public LockManagerBuilder clock(HybridClock value) {
         clock = Objects.requireNonNull(value, "clock");
         return this;
     }
 
-    /** The store that grants leases. If it is also {@link WakeUps} and no others are given, these are used. */
+    /**
+     * Sets the store that grants leases. If it implements {@link WakeUps}, it is also the default source of wake-ups.
+     */
     public LockManagerBuilder store(LeaseStore value) {
         givenStore = Objects.requireNonNull(value, "store");
         return this;
     }
 
-    /** Hints that a resource may be free. */
+    /** Sets the source of hints that a resource may be free. */
     public LockManagerBuilder wakeUps(WakeUps value) {
         wakeUps = Objects.requireNonNull(value, "wakeUps");
         return this;
     }
 
-    /** The clocks; a given {@link #scheduler} must use the same. */
+    /** Sets the time source. A custom {@link #scheduler} must use the same time source. */
     public LockManagerBuilder timeSource(TimeSource value) {
         timeSource = Objects.requireNonNull(value, "timeSource");
         return this;
     }
 
-    /** The timer. One that is given is not closed with the manager. */
+    /** Sets the scheduler. A custom scheduler is not closed with the manager. */
     public LockManagerBuilder scheduler(Scheduler value) {
         scheduler = Objects.requireNonNull(value, "scheduler");
         return this;
     }
 
-    /** Where callbacks of users run: listeners for losses, and stages that depend on a lease. By default, on a few threads of their own. */
+    /**
+     * Sets the executor for user callbacks: loss listeners and stages that depend on a lease. By default, they run on a
+     * small dedicated pool.
+     */
     public LockManagerBuilder executor(Executor value) {
         executor = Objects.requireNonNull(value, "executor");
         return this;
     }
 
-    /** Wraps each callback on the thread that registers it, for example to pass on the context of a request. */
+    /**
+     * Sets a decorator that wraps each callback on the thread that registers it, for example to propagate a request
+     * context.
+     */
     public LockManagerBuilder decorator(UnaryOperator<Runnable> value) {
         decorator = Objects.requireNonNull(value, "decorator");
         return this;
     }
 
-    /** The options for resources whose name has no options of its own. */
+    /** Sets the options for resources whose name has no specific options. */
     public LockManagerBuilder defaultOptions(LockOptions value) {
         defaultOptions = Objects.requireNonNull(value, "defaultOptions");
         return this;
     }
 
-    /** The options for resources with these names. */
+    /** Sets the options by resource name. */
     public LockManagerBuilder namedOptions(Map<String, LockOptions> value) {
         return namedOptions(value, UnaryOperator.identity());
     }
 
     /**
-     * As {@link #namedOptions(Map)}, for options that serve several spellings of a name.
+     * Like {@link #namedOptions(Map)}, for options that apply to several spellings of a name.
      *
-     * @param keyOf gives the key in {@code value} for the name of a resource; called on any thread, and must not block
+     * @param keyOf maps a resource name to its key in {@code value}; called on any thread, and must not block
      */
     public LockManagerBuilder namedOptions(Map<String, LockOptions> value, UnaryOperator<String> keyOf) {
         namedOptions = Map.copyOf(value);
@@ -122,31 +134,34 @@ public final class LockManagerBuilder {
         return this;
     }
 
-    /** Adds one observer; may be called several times. */
+    /** Adds an observer; may be called several times. */
     public LockManagerBuilder observer(LockObserver value) {
         observers.add(Objects.requireNonNull(value, "observer"));
         return this;
     }
 
-    /** Adds one listener that prepares a thread for its work under a lease; may be called several times. */
+    /** Adds a listener that prepares a thread for its work under a lease; may be called several times. */
     public LockManagerBuilder workListener(LockedWorkListener value) {
         workListeners.add(Objects.requireNonNull(value, "workListener"));
         return this;
     }
 
-    /** Checks each new lease before its caller gets it. */
+    /** Sets a guard that checks each new lease before its caller receives it. */
     public LockManagerBuilder guard(LeaseGuard value) {
         guard = Objects.requireNonNull(value, "guard");
         return this;
     }
 
-    /** How many acquisitions may wait at once; further ones are refused. Default 10,000. */
+    /** Sets the maximum number of waiting acquisitions. Further acquisitions are refused. The default is 10,000. */
     public LockManagerBuilder maximumWaiting(int value) {
         maximumWaiting = requirePositive("maximumWaiting", value);
         return this;
     }
 
-    /** How many resources may be held or waited for at once; acquisitions beyond are refused. Default 100,000. */
+    /**
+     * Sets the maximum number of resources that are held or waited for. Further acquisitions are refused. The default
+     * is 100,000.
+     */
     public LockManagerBuilder maximumResources(int value) {
         maximumResources = requirePositive("maximumResources", value);
         return this;
@@ -154,7 +169,7 @@ public final class LockManagerBuilder {
 
     public DistributedLockManager build() {
         LeaseStore store = givenStore != null ? givenStore : new LocalLeaseStore(timeSource);
-        // A second manager of this builder competes with the first one
+        // Share the store, so that a second manager from this builder competes with the first
         givenStore = store;
         if (wakeUps == null && store instanceof WakeUps own) {
             wakeUps = own;
@@ -165,14 +180,17 @@ public final class LockManagerBuilder {
         return new StripedLockManager(this, store, new Tickets(self, clock));
     }
 
-    /** {@return the long waits of a manager, for the detection of deadlocks between instances} Empty unless a builder has made this very object. */
+    /**
+     * {@return the long waits of a manager, for detecting deadlocks between instances} Empty unless the object itself
+     * was created by a builder.
+     */
     public static Optional<LongWaits> longWaitsOf(DistributedLockManager manager) {
         return manager instanceof StripedLockManager built ? Optional.of(built.blockedHolders) : Optional.empty();
     }
 
     private static int requirePositive(String what, int value) {
         if (value <= 0) {
-            throw new IllegalArgumentException(what + " is positive, but was " + value + ".");
+            throw new IllegalArgumentException(what + " must be positive, but was " + value + ".");
         }
         return value;
     }

@@ -4,17 +4,17 @@ import io.coordination.CoordinationException;
 import io.coordination.runtime.LogText;
 import java.time.Duration;
 
-/** A lease could not be obtained. Nothing is held, and nothing is left waiting. */
+/** Thrown when a lease could not be acquired. The caller holds nothing, and is no longer queued. */
 public class LockNotAcquiredException extends CoordinationException {
 
     private static final long serialVersionUID = 1L;
 
     public enum Reason {
-        /** Others held the resource until the wait ended, or a deadlock ended the wait early. */
+        /** Other callers held the resource until the wait timed out, or a deadlock ended the wait early. */
         BUSY,
-        /** The store did not answer until the wait ended. */
+        /** The store did not respond before the wait timed out. */
         STORE_UNAVAILABLE,
-        /** This instance has as many waiters or resources as it may have. */
+        /** This instance has reached its maximum number of waiters or resources. */
         FULL,
         SHUT_DOWN
     }

@@ -4,33 +4,39 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Learns what happens to the locks of one manager: for metrics, history, events.
+ * Receives the lock events of one manager, for example for metrics, history or application events.
  *
- * <p>Threads: called from any thread, in order for one resource. Blocking: must not. Failure: what it throws is logged and
- * changes nothing. Re-entry of a held lease is not reported.
+ * <p>Methods may be called from any thread, in order for each resource, and must not block. Exceptions are logged and
+ * otherwise ignored. Re-entering a held lease is not reported.
  */
 public interface LockObserver {
 
-    /** A caller asks for one of several permits. If it gets one, later events name the {@linkplain Permit#resource() resource of that permit}. */
+    /**
+     * A caller has requested one of several permits. If it acquires one, later events name the
+     * {@linkplain Permit#resource() resource of that permit}.
+     */
     default void permitsRequested(Resource lock, int permits) {}
 
-    /** An acquisition has to wait. Exactly one of acquired and notAcquired follows. */
+    /** An acquisition has to wait. Exactly one of {@link #acquired} and {@link #notAcquired} follows. */
     default void waiting(Resource resource) {}
 
-    /** A lease was granted. {@code contended} says whether {@link #waiting} was reported before. */
+    /** A lease was granted. {@code contended} indicates whether {@link #waiting} was reported first. */
     default void acquired(Resource resource, FencingToken token, Duration waited, boolean contended) {}
 
-    /** An acquisition ended without a lease. The reason is null if the caller gave up by an interrupt or a cancellation. */
+    /**
+     * An acquisition ended without a lease. The reason is null if the caller was interrupted or canceled the
+     * acquisition.
+     */
     default void notAcquired(
             Resource resource, Duration waited, boolean contended, LockNotAcquiredException.@Nullable Reason reason) {}
 
     /** An acquisition was refused to break a deadlock; {@link #notAcquired} follows. */
     default void deadlocked(Resource resource) {}
 
-    /** A renewal failed or was not answered. */
+    /** A renewal failed or got no response. */
     default void atRisk(Resource resource, FencingToken token) {}
 
-    /** A lease ended, released or lost. */
+    /** A lease ended because it was released or lost. */
     default void ended(EndedLease ended) {}
 
     /** A lease was lost; {@link #ended} follows. */

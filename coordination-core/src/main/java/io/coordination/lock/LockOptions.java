@@ -5,18 +5,20 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How to take and hold a lease. Immutable; {@code with...} methods return a copy.
+ * Options for acquiring and holding a lease. Immutable; the {@code with...} methods return a copy.
  *
- * @param lease how long the lease outlives its holder's last successful renewal; default 30 s
- * @param waitAtMost how long to wait for it, zero to try once; null for {@code retryInterval * maxRetries}
- * @param retryInterval the least pause between two attempts of a waiter; default 100 ms
- * @param maxRetries with {@code retryInterval} the default wait; default 300
- * @param maximumHold when a lease ends although its holder goes on, if {@code minimumHold} is not longer; default 10 minutes
- * @param onLost what the loss of the lease does to the body under it; default {@link OnLost#REPORT}
- * @param renew whether the lease renews itself; if not, it ends after {@code lease}; default true
- * @param minimumHold for how long others are kept out at least, even if the holder finishes or crashes before; voters keep it for at most
- *     one lease after the holder has ended; default zero
- * @param permits how many callers may hold the resource at once, on all instances together; from 1 to {@value #MAXIMUM_PERMITS}, default 1
+ * @param lease how long the lease remains valid after the last successful renewal; default 30 s
+ * @param waitAtMost how long to wait for the lease; zero to try once, or null for {@code retryInterval * maxRetries}
+ * @param retryInterval the minimum delay between a waiter's attempts; default 100 ms
+ * @param maxRetries multiplied by {@code retryInterval} to give the default wait; default 300
+ * @param maximumHold the time after which the lease ends even if its holder is still running, unless
+ *     {@code minimumHold} is longer; default 10 minutes
+ * @param onLost what happens to the body if the lease is lost; default {@link OnLost#REPORT}
+ * @param renew whether the lease is renewed automatically; if not, it ends after {@code lease}; default true
+ * @param minimumHold the minimum time the lock is held, even if the holder finishes or crashes earlier; voters keep it
+ *     for at most one lease after the holder has terminated; default zero
+ * @param permits the maximum number of concurrent holders across all instances; from 1 to {@value #MAXIMUM_PERMITS},
+ *     default 1
  */
 public record LockOptions(
         Duration lease,
@@ -29,10 +31,10 @@ public record LockOptions(
         Duration minimumHold,
         int permits) {
 
-    /** The longest duration that any option takes. */
+    /** The maximum value of any duration option. */
     public static final Duration LONGEST = Duration.ofDays(365);
 
-    /** The largest number of permits. */
+    /** The maximum number of permits. */
     public static final int MAXIMUM_PERMITS = 1_000;
 
     private static final Duration SHORTEST_LEASE = Duration.ofMillis(1);
@@ -50,7 +52,7 @@ public record LockOptions(
     public LockOptions {
         requirePositive("lease", lease);
         if (lease.compareTo(SHORTEST_LEASE) < 0) {
-            throw new IllegalArgumentException("lease is at least 1 ms, but was " + lease + ".");
+            throw new IllegalArgumentException("lease must be at least 1 ms, but was " + lease + ".");
         }
         requirePositive("retryInterval", retryInterval);
         requirePositive("maximumHold", maximumHold);
@@ -58,16 +60,15 @@ public record LockOptions(
         if (waitAtMost != null) {
             requireAtMostLongest("waitAtMost", waitAtMost);
             if (waitAtMost.isNegative()) {
-                throw new IllegalArgumentException("waitAtMost is not negative, but was " + waitAtMost
-                        + ". Zero tries once; null means retryInterval times maxRetries.");
+                throw new IllegalArgumentException("waitAtMost must not be negative, but was " + waitAtMost + ". Zero tries once; null means retryInterval times maxRetries.");
             }
         }
         requireAtMostLongest("minimumHold", minimumHold);
         if (minimumHold.isNegative()) {
-            throw new IllegalArgumentException("minimumHold is not negative, but was " + minimumHold + ".");
+            throw new IllegalArgumentException("minimumHold must not be negative, but was " + minimumHold + ".");
         }
         if (maxRetries < 0) {
-            throw new IllegalArgumentException("maxRetries is not negative, but was " + maxRetries + ".");
+            throw new IllegalArgumentException("maxRetries must not be negative, but was " + maxRetries + ".");
         }
         if (permits < 1 || permits > MAXIMUM_PERMITS) {
             throw new IllegalArgumentException(
@@ -137,12 +138,12 @@ public record LockOptions(
                 lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold, value);
     }
 
-    /** The longest time for which a lease is held, if its holder goes on. */
+    /** Returns the maximum time for which a lease is held while its holder is still running. */
     Duration longestHold() {
         return minimumHold.compareTo(maximumHold) > 0 ? minimumHold : maximumHold;
     }
 
-    /** The wait in nanoseconds, whichever way it is given. */
+    /** Returns the wait in nanoseconds, from either {@code waitAtMost} or the retry settings. */
     long waitNanos() {
         if (waitAtMost != null) {
             return waitAtMost.toNanos();
@@ -154,14 +155,14 @@ public record LockOptions(
     private static void requirePositive(String what, Duration value) {
         requireAtMostLongest(what, value);
         if (value.isNegative() || value.isZero()) {
-            throw new IllegalArgumentException(what + " is longer than zero, but was " + value + ".");
+            throw new IllegalArgumentException(what + " must be positive, but was " + value + ".");
         }
     }
 
     private static void requireAtMostLongest(String what, Duration value) {
         Objects.requireNonNull(value, what);
         if (value.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException(what + " is at most 365 days, but was " + value + ".");
+            throw new IllegalArgumentException(what + " must be at most 365 days, but was " + value + ".");
         }
     }
 }

@@ -13,14 +13,15 @@ import java.util.function.UnaryOperator;
 /**
  * The resources that one call locks, each with its options. Immutable.
  *
- * <p>All instances acquire them in one order: by name, then by key, as {@link String#compareTo} orders them. So two calls never wait for each other,
- * unless a caller already holds another lock.
+ * <p>All instances acquire the resources in the same order: by name, then by key, as defined by
+ * {@link String#compareTo}. Two calls therefore never deadlock, unless a caller already holds another lock.
  *
- * <p>Two options apply to the whole call. The shortest wait is the deadline for all resources. If one resource has {@link OnLost#INTERRUPT}, all have.
+ * <p>Two options apply to the whole call: the shortest wait is the deadline for all resources, and
+ * {@link OnLost#INTERRUPT} on one resource applies to all.
  */
 public final class LockSet {
 
-    /** The largest number of different resources in one call. */
+    /** The maximum number of distinct resources in one call. */
     public static final int MAXIMUM_SIZE = 1_000;
 
     private static final Comparator<Resource> ORDER =
@@ -34,23 +35,24 @@ public final class LockSet {
         this.options = options;
     }
 
-    /** Creates the set of one resource. */
+    /** Creates a set with a single resource. */
     public static LockSet of(Resource resource, LockOptions options) {
         return new LockSet(
                 List.of(Objects.requireNonNull(resource, "resource")),
                 List.of(Objects.requireNonNull(options, "options")));
     }
 
-    /** As {@link #of(Collection, Function)}, with the same options for all resources. */
+    /** Like {@link #of(Collection, Function)}, with the same options for all resources. */
     public static LockSet of(Collection<Resource> resources, LockOptions options) {
         return of(resources, resource -> options);
     }
 
     /**
-     * Creates a set without the duplicates among the resources.
+     * Creates a set from the given resources, ignoring duplicates.
      *
-     * @param options returns the options of a resource, such as {@code locks::optionsFor}
-     * @throws IllegalArgumentException if there is no resource, or there are more than {@value #MAXIMUM_SIZE} different ones
+     * @param options returns the options for a resource, such as {@code locks::optionsFor}
+     * @throws IllegalArgumentException if there are no resources, or more than {@value #MAXIMUM_SIZE} distinct
+     *     resources
      */
     public static LockSet of(Collection<Resource> resources, Function<? super Resource, LockOptions> options) {
         if (resources.isEmpty()) {
@@ -83,7 +85,7 @@ public final class LockSet {
         return options.stream().anyMatch(each -> each.onLost() == OnLost.INTERRUPT);
     }
 
-    /** {@return how long a call waits for all resources together: the shortest wait among their options} */
+    /** {@return the total time a call waits for all resources, which is the shortest wait among their options} */
     public Duration waitAtMost() {
         return Duration.ofNanos(
                 options.stream().mapToLong(LockOptions::waitNanos).min().orElseThrow());
@@ -94,17 +96,20 @@ public final class LockSet {
         return new LockSet(resources, options.stream().map(change).toList());
     }
 
-    /** In the order of the resources. */
+    /** Returns the options, in the order of the resources. */
     List<LockOptions> options() {
         return options;
     }
 
-    /** Whether the lease of any manager can stand for the set. That of a permit may not name the requested resource. */
+    /**
+     * Whether a plain lease from any manager can represent the set. The lease of a permit cannot, because it might not
+     * name the requested resource.
+     */
     boolean isPlainLock() {
         return resources.size() == 1 && options.get(0).permits() == 1;
     }
 
-    /** For messages and logs: the first resource, and the number of the others. */
+    /** Returns the first resource and the number of other resources, for messages and logs. */
     @Override
     public String toString() {
         return resources.get(0) + (resources.size() == 1 ? "" : " and " + (resources.size() - 1) + " more");

@@ -4,21 +4,21 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Acquires the locks of annotated methods and operations. One plain lock goes through {@code acquire} or {@code acquireAsync}, because aspects and mocks
- * of an application may know only these.
+ * Acquires the locks of annotated methods and operations. A single plain lock goes through {@code acquire} or
+ * {@code acquireAsync}, because an application's aspects and mocks may cover only those methods.
  */
 public final class LockSets {
 
     private LockSets() {}
 
-    /** As {@link DistributedLockManager#acquireAll(LockSet)}. */
+    /** Equivalent to {@link DistributedLockManager#acquireAll(LockSet)}. */
     public static Lease acquire(DistributedLockManager manager, LockSet locks) throws InterruptedException {
         return locks.isPlainLock()
                 ? manager.acquire(locks.resources().get(0), locks.options().get(0))
                 : manager.acquireAll(locks);
     }
 
-    /** As {@link DistributedLockManager#acquireAllAsync(LockSet, Map)}. */
+    /** Equivalent to {@link DistributedLockManager#acquireAllAsync(LockSet, Map)}. */
     public static CompletableFuture<Lease> acquireAsync(
             DistributedLockManager manager, LockSet locks, Map<Resource, Lease> held) {
         return locks.isPlainLock() && !held.containsKey(locks.resources().get(0))

@@ -6,12 +6,12 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The status of one resource, as this instance sees it.
+ * The status of one resource, as seen by this instance.
  *
- * @param held null if this instance only waits
- * @param waiting how many acquisitions of this instance wait
- * @param heldElsewhere the last known holder, for people; null if unknown or held here
- * @param elsewhere the same as values; null as well if the store does not tell
+ * @param held null if this instance is only waiting
+ * @param waiting the number of waiting acquisitions on this instance
+ * @param heldElsewhere a description of the last known holder; null if the holder is unknown or is this instance
+ * @param elsewhere the same holder in structured form; also null if the store does not report it
  */
 public record LockStatus(
         Resource resource,
@@ -27,7 +27,10 @@ public record LockStatus(
     /** A lease held by another process, with the first token of its grant. */
     public record Elsewhere(ProcessId process, FencingToken token) {
 
-        /** Reads what a store has kept; the process is its {@link ProcessId#toString()}. Returns null if it cannot be read. */
+        /**
+         * Parses the values kept by a store, where the process is in the form of {@link ProcessId#toString()}. Returns
+         * null if they are invalid.
+         */
         public static @Nullable Elsewhere read(String process, long tokenBase) {
             try {
                 return new Elsewhere(ProcessId.parse(process), FencingToken.of(tokenBase, 0));
@@ -37,8 +40,10 @@ public record LockStatus(
         }
     }
 
-    /** A lease held by this instance since this wall clock time. {@code remaining} is the time left without a further renewal. The state is
-     * {@code RELEASED} while only the minimum hold remains. */
+    /**
+     * A lease held by this instance. {@code since} is a wall clock time, and {@code remaining} is the time left without
+     * a further renewal. The state is {@code RELEASED} while only the minimum hold remains.
+     */
     public record Held(
             Holder holder, FencingToken token, Instant since, Duration heldFor, Duration remaining, LeaseState state) {}
 }

@@ -15,7 +15,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what a manager holds and waits for. A held permit has a status of its own, and the callers that wait for any permit are those of its lock. */
+/**
+ * Reads the resources that a manager holds and waits for. Each held permit has its own status, whereas callers that are
+ * waiting for any permit are reported under the lock.
+ */
 record LockStatuses(TimeSource time, List<Stripe> all, Function<Resource, Stripe> stripes, PermitQueues permits) {
 
     List<LockStatus> locks() {

@@ -3,21 +3,24 @@ package io.coordination.lock;
 import java.util.List;
 
 /**
- * The threads of one manager that hold a lease and have waited for another one for 1.5 s. The detection of deadlocks between instances reads them.
+ * The threads of one manager that hold a lease and have been waiting for another lease for 1.5 s. Used to detect
+ * deadlocks between instances.
  *
- * <p>Threads: any. Blocking: never.
+ * <p>Thread-safe and non-blocking.
  */
 public interface LongWaits {
 
-    /** Calls the listener whenever waits have become long. It must not block or throw. */
+    /**
+     * Registers a listener that is called whenever waits exceed the threshold. The listener must not block or throw.
+     */
     void onLongWait(Runnable listener);
 
     /** {@return the long waits, oldest first} */
     List<Deadlock.Wait> all();
 
-    /** {@return the holders of a resource in this instance that are in a long wait now} */
+    /** {@return the holders of a resource on this instance that are currently in a long wait} */
     List<Deadlock.Hold> holdsOf(Resource resource);
 
-    /** Ends the wait of the victim with a {@link LockDeadlockException}. Does nothing if that wait has ended. */
+    /** Ends the victim's wait with a {@link LockDeadlockException}. Does nothing if that wait has already ended. */
     void refuseVictim(Deadlock deadlock);
 }

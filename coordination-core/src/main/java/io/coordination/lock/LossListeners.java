@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The listeners for the loss of one grant. Each one is called at most once. */
+/** The listeners for the loss of one grant. Each listener is called at most once. */
 final class LossListeners {
 
-    /** A lease has a handful of listeners; thousands are a leak in the caller. */
+    /** A lease normally has a few listeners; thousands indicate a leak in the caller. */
     static final int MOST = 1_000;
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
@@ -18,15 +18,14 @@ final class LossListeners {
     private final List<Consumer<? super LeaseLoss>> listeners = new ArrayList<>(2);
     private @Nullable LeaseLoss loss;
 
-    /** Calls the listener at once if the lease is lost already. */
+    /** Calls the listener immediately if the lease is already lost. */
     void add(Consumer<? super LeaseLoss> listener) {
         LeaseLoss happened;
         synchronized (this) {
             happened = loss;
             if (happened == null) {
                 if (listeners.size() == MOST) {
-                    throw new IllegalStateException("A lease takes at most " + MOST
-                            + " listeners for its loss. Register one per lease, not one per use.");
+                    throw new IllegalStateException("A lease must not have more than " + MOST + " loss listeners. Register one per lease, not one per use.");
                 }
                 listeners.add(listener);
             }
@@ -53,7 +52,7 @@ final class LossListeners {
             try {
                 listener.accept(happened);
             } catch (RuntimeException failed) {
-                log.error("A listener could not be told: {}", happened.inWords(), failed);
+                log.error("Failed to notify a listener: {}", happened.inWords(), failed);
             }
         }
     }

@@ -7,21 +7,22 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules by which a {@link ResourceLock} writes a minimum hold into the store, so that it outlives its holder.
+ * The rules by which a {@link ResourceLock} writes a minimum hold to the store, so that the hold outlives its holder.
  *
  * <ul>
- *   <li>The hold is written as a renewal for the rest of its time, when the caller gets the lease. An acquisition never asks for it: a grant that
- *       reaches no caller must not block the lock for that long.
- *   <li>The renewal is repeated until the store confirms it, or the lease expires. It does not lengthen the time on which the holder relies.
- *   <li>A lock whose work is done and whose hold is confirmed is not renewed any more.
- *   <li>A hold that is longer than the store can keep lives by ordinary renewals, until its rest fits.
+ *   <li>The hold is written as a renewal for its remaining time when the caller receives the lease. An acquisition
+ *       never requests it, because a grant that reaches no caller must not block the lock for that long.
+ *   <li>The renewal is retried until the store confirms it or the lease expires. It does not extend the deadline on
+ *       which the holder relies.
+ *   <li>A lock is no longer renewed once its work is done and its hold is confirmed.
+ *   <li>A hold that exceeds the store's maximum is maintained by ordinary renewals until the remainder fits.
  * </ul>
  */
 final class MinimumHolds {
 
     private MinimumHolds() {}
 
-    /** The work begins, or the holder has changed its hold. */
+    /** Called when the work begins, or when the holder has changed its hold. */
     static void begin(Grant held, Duration longestRenewal, Moment now, Queue<Effect> effects) {
         if (held.isOver()) {
             return;
@@ -58,7 +59,7 @@ final class MinimumHolds {
         }
     }
 
-    /** The work has ended before the hold. */
+    /** Called when the work has ended before the hold has elapsed. */
     static void rest(Grant ended, Moment now, Queue<Effect> effects) {
         if (ended.storedHold != null) {
             ended.storedHold.forgetIfRenewedSince();
@@ -67,7 +68,9 @@ final class MinimumHolds {
         }
     }
 
-    /** Completes with the answer of the store to the hold; at once if none is awaited. */
+    /**
+     * Returns a future that completes when the store responds to the hold, or immediately if no response is pending.
+     */
     static CompletableFuture<Boolean> confirmation(Grant resting) {
         StoredHold hold = resting.storedHold;
         if (hold == null || hold.isConfirmed() || hold.requestedUntil() == 0) {
@@ -76,7 +79,10 @@ final class MinimumHolds {
         return hold.confirmation != null ? hold.confirmation : CompletableFuture.completedFuture(false);
     }
 
-    /** The lease has expired for its holder. Returns whether the store may still have the hold, which a release would end. */
+    /**
+     * Called when the lease has expired for its holder. Returns whether the store may still have the hold, which a
+     * release would end.
+     */
     static boolean outlastsLease(Grant expired, Moment now, Queue<Effect> effects) {
         StoredHold hold = expired.storedHold;
         if (hold == null || !hold.fitsInStore(now)) {
@@ -90,12 +96,15 @@ final class MinimumHolds {
         return true;
     }
 
-    /** Whether the wall clock says that the hold has passed. It may be wrong, so the store must decide. */
+    /** Whether the hold has elapsed according to the wall clock. That clock may be wrong, so the store must decide. */
     static boolean mayHavePassed(Grant resting, Moment now) {
         return resting.storedHold != null && resting.storedHold.hasPassedByAnyClock(now);
     }
 
-    /** This process ends. Writes as much of the hold as the store can keep, and returns whether the lock can be left to the store. */
+    /**
+     * Called when this process shuts down. Writes as much of the hold as the store can keep, and returns whether the
+     * lock can be left to the store.
+     */
     static boolean leave(Grant resting, Moment now, Queue<Effect> effects) {
         StoredHold hold = resting.storedHold;
         if (hold != null && !hold.isShuttingDown) {
@@ -107,7 +116,10 @@ final class MinimumHolds {
         return hold == null || !hold.needsRenewals();
     }
 
-    /** The lease is released. Returns until when the store may keep it for a hold; 0 if it has none. */
+    /**
+     * Called when the lease is released. Returns the time until which the store may keep it for a hold, or 0 if there
+     * is no hold.
+     */
     static long end(@Nullable Grant released, Queue<Effect> effects) {
         if (released == null || released.storedHold == null) {
             return 0;

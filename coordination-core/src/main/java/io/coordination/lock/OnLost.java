@@ -1,9 +1,12 @@
 package io.coordination.lock;
 
-/** The effect of a lost lease on the body. Callbacks come in any case. */
+/** The effect of a lost lease on the body. Loss listeners are called in either case. */
 public enum OnLost {
-    /** The body runs on; when it ends, {@link LeaseLostException} is thrown and a transaction under the lock is not committed. */
+    /**
+     * The body keeps running. When it ends, {@link LeaseLostException} is thrown and a transaction under the lock is
+     * not committed.
+     */
     REPORT,
-    /** As {@link #REPORT}, and the thread of the body is interrupted at once. */
+    /** Like {@link #REPORT}, but the thread that runs the body is also interrupted immediately. */
     INTERRUPT
 }

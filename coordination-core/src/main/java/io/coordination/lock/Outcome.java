@@ -1,4 +1,4 @@
 package io.coordination.lock;
 
-/** How the wait for a lease has ended, other than by the caller giving up. */
+/** The result of waiting for a lease, unless the caller gave up first. */
 sealed interface Outcome permits Grant, Refusal {}

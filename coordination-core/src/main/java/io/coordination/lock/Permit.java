@@ -3,15 +3,15 @@ package io.coordination.lock;
 import java.util.Objects;
 
 /**
- * One of the permits of a lock. Each permit is a resource of its own, with its own lease and fencing tokens. Number zero is the lock itself, so a caller
- * that takes the lock without permits uses up one of them.
+ * One of the permits of a lock. Each permit is a separate resource, with its own lease and fencing tokens. Number zero
+ * is the lock itself, so a caller that acquires the lock without permits uses up one of them.
  *
- * @param number from 0 to {@code limit - 1}
- * @param limit how many permits the lock has
+ * @param number the permit number, from 0 to {@code limit - 1}
+ * @param limit the number of permits that the lock has
  */
 public record Permit(Resource lock, int number, int limit) {
 
-    /** Stands between the key of the lock and the number, in the key of a permit. */
+    /** Separates the lock key from the permit number in the key of a permit. */
     public static final String SEPARATOR = "#permit-";
 
     public Permit {
@@ -25,18 +25,16 @@ public record Permit(Resource lock, int number, int limit) {
     static void requireRoomForNumbers(Resource lock, int limit) {
         int room = Resource.LONGEST - (SEPARATOR + (limit - 1)).length();
         if (lock.name().length() + lock.key().length() > room) {
-            throw new IllegalArgumentException("The name and the key of a lock with " + limit
-                    + " permits must have at most " + room + " characters together, but those of " + lock
-                    + " have more. Use a shorter key, such as an id.");
+            throw new IllegalArgumentException("The name and the key of a lock with " + limit + " permits must have at most " + room + " characters together, but those of " + lock + " are longer. Use a shorter key, such as an id.");
         }
     }
 
-    /** {@return the resource whose lease is this permit} */
+    /** {@return the resource that represents this permit} */
     public Resource resource() {
         return number == 0 ? lock : Resource.of(lock.name(), lock.key() + SEPARATOR + number);
     }
 
-    /** Returns the permit so many numbers further on. Zero follows the last number. */
+    /** Returns the permit that is the given number of steps after this one, wrapping around to zero. */
     public Permit plus(int steps) {
         return withNumber((number + steps) % limit);
     }

@@ -13,57 +13,63 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The callers of one process that wait for a permit of one lock, in their order of arrival. A pure state machine. It only decides which permits to ask
- * for, and who gets one. Each permit has a {@link ResourceLock} of its own, which decides whether it is held.
+ * The callers in one process that are waiting for a permit of one lock, in arrival order. A pure state machine that
+ * only decides which permits to request and which caller receives each one. Each permit has its own
+ * {@link ResourceLock}, which decides whether it is held.
  *
  * <ul>
- *   <li>At first, each caller causes one search of the store. After a miss of a store that does not search, twice as many permits are tried.
- *   <li>When no permit is left to try, the queue is <i>saturated</i> until it is empty. A {@link Place} then waits for each permit, with the ticket of
- *       the first caller. So any release wakes this process in its turn, and a local holder can hand its lease over.
- *   <li>A grant goes to the first caller, whichever request it answers.
+ *   <li>Initially, each caller causes one search in the store. If the store does not support searches, each miss
+ *       doubles the number of permits tried.
+ *   <li>When no permit is left to try, the queue is <i>saturated</i> until it is empty. A {@link Place} then waits for
+ *       each permit with the first caller's ticket. As a result, any release wakes this process when it is next in
+ *       line, and a local holder can hand over its lease.
+ *   <li>A grant goes to the first caller, regardless of which request obtained it.
  * </ul>
  */
 final class PermitQueue {
 
-    /** After the first caller has changed, so many places take its ticket in each interval. This bounds the load on the store. */
+    /**
+     * The number of placeholders per interval that switch to the new ticket after the first caller has changed. This
+     * bounds the load on the store.
+     */
     private static final int REQUEUED_AT_ONCE = 16;
 
     private static final long REQUEUE_INTERVAL = Duration.ofMillis(50).toNanos();
 
-    /** A refusal takes its reason from so many places. */
+    /** The number of placeholders that are sampled to determine the reason for a refusal. */
     private static final int PLACES_SAMPLED = 16;
 
-    /** The permits, as far as this process knows them. The methods are called within a step, and must not block. */
+    /** This process's view of the permits. The methods are called within a step, and must not block. */
     interface View {
 
-        /** False if the permit is known to be held or waited for. */
+        /** Returns false if the permit is known to be held or waited for. */
         boolean seemsFree(Permit permit);
 
-        /** Why a place has no grant; null if the store has not answered yet. */
+        /** Returns the reason why a placeholder has no grant, or null if the store has not responded yet. */
         @Nullable
         Refusal lastAnswer(Place place);
     }
 
-    /** The effects of a step. They are done after it, in their order. */
+    /** The effects of a step, which are executed in order after the step. */
     interface Outlet {
 
         void search(LeaseRequest request);
 
-        /** Gives the lease that a search has obtained to a caller. */
+        /** Hands the lease obtained by a search to a caller. */
         void adopt(LeaseRequest request, AcquireAnswer.Granted granted, Waiter caller);
 
-        /** Ends the ticket of a search that has obtained nothing. */
+        /** Releases the ticket of a search that obtained nothing. */
         void withdraw(LeaseRequest request);
 
-        /** Passes an answer that no caller needs to the lock of its resource, which releases an unknown grant. */
+        /** Forwards a response that no caller needs to the lock of its resource, which releases an unknown grant. */
         void forward(LeaseRequest request, AcquireAnswer answer);
 
         void join(Place place);
 
-        /** Also gives back the grant of the place. */
+        /** Removes the placeholder and releases its grant, if any. */
         void leave(Place place);
 
-        /** Gives the grant of a place to a caller. */
+        /** Hands a placeholder's grant to a caller. */
         void reassign(Grant ofPlace, Waiter caller);
 
         void report(Effect effect);
@@ -77,13 +83,13 @@ final class PermitQueue {
     private int callersThatTryOnce;
     private final Map<Ticket, LeaseRequest> searches = new LinkedHashMap<>();
 
-    /** Oldest first. The value says whether its first attempt was answered. */
+    /** Oldest first. The value indicates whether the store has responded to the first attempt. */
     private final Map<Place, Boolean> places = new LinkedHashMap<>();
 
-    /** The numbers with a search or a place. */
+    /** The permit numbers that have a search or a placeholder. */
     private final BitSet asked = new BitSet();
 
-    /** The numbers that were found busy since the last grant. */
+    /** The permit numbers that were found busy since the last grant. */
     private final BitSet missed = new BitSet();
 
     private boolean isSaturated;
@@ -98,11 +104,11 @@ final class PermitQueue {
         this.out = out;
     }
 
-    // ---- events; settle follows each
+    // ---- events, each followed by settle()
 
     void add(Waiter caller, Moment now) {
-        // Drawn here, so that the tickets in the queue rise. A ticket is then never used again for a permit that has
-        // released it.
+        // Issue the ticket here, so that tickets increase along the queue. A ticket is then never reused for a permit
+        // that has released it.
         caller.ticket = tickets.next(now);
         callers.add(caller);
         callersThatTryOnce += caller.triesOnce() ? 1 : 0;
@@ -145,7 +151,7 @@ final class PermitQueue {
             lastMiss = busy(first.limit());
             missed.set(0, first.limit());
         } else if (answer instanceof AcquireAnswer.Unknown unknown) {
-            // Places repeat their attempts with a backoff
+            // Placeholders retry with a backoff
             lastMiss = Refusal.storeUnavailable(unknown.cause());
             missed.set(0, first.limit());
             out.withdraw(search.only(first));
@@ -172,7 +178,7 @@ final class PermitQueue {
 
     void placeEnded(Place place, Outcome outcome, Moment now) {
         if (places.remove(place) == null) {
-            // It is leaving, which gives its grant back
+            // The placeholder is already leaving, which releases its grant
             return;
         }
         asked.clear(place.permit.number());
@@ -183,7 +189,7 @@ final class PermitQueue {
                 && mayHave(first, place.permit, place.options.lease())
                 && first.options.renew() == place.options.renew()) {
             serve(first);
-            // First, so that a quick holder finds the next place to hand over to
+            // Add placeholders first, so that a fast holder finds the next one to hand over to
             takePlaces(now);
             out.reassign((Grant) outcome, first);
         } else {
@@ -191,10 +197,12 @@ final class PermitQueue {
         }
     }
 
-    /** Does what is due, and asks for the permits that the callers need. Returns when the next step is wanted. */
+    /**
+     * Handles timeouts and requests the permits that the callers need. Returns the time at which the next step is due.
+     */
     long settle(Moment now) {
         while (searchDue() <= now.nanos()) {
-            searchAnswered(oldestSearch(), new AcquireAnswer.Unknown(new TimeoutException("no answer from the store")));
+            searchAnswered(oldestSearch(), new AcquireAnswer.Unknown(new TimeoutException("no response from the store")));
         }
         for (Waiter late : callers.takeThoseOutOfTime(now)) {
             callersThatTryOnce -= late.triesOnce() ? 1 : 0;
@@ -221,7 +229,10 @@ final class PermitQueue {
 
     // ---- rules
 
-    /** A caller that counts on fewer permits must not get a higher number, and a lease must have the length that its holder wants. */
+    /**
+     * A caller that is configured with fewer permits must not get a higher number, and the lease must have the duration
+     * that the caller requested.
+     */
     private static boolean mayHave(Waiter caller, Permit permit, Duration lease) {
         return permit.number() < caller.options.permits()
                 && caller.options.lease().equals(lease);
@@ -258,7 +269,10 @@ final class PermitQueue {
         }
     }
 
-    /** Begins at a number that depends on the ticket, so that searches rarely meet. The view may be wrong, so a caller that will not wait tries all. */
+    /**
+     * Starts at a number derived from the ticket, so that searches rarely collide. The view may be wrong, so all
+     * permits are tried for a caller that does not wait.
+     */
     private @Nullable Permit untried(Waiter first, Ticket ticket) {
         int limit = first.options.permits();
         long mixed = (ticket.micros() + ticket.owner().hashCode()) * 0x9E3779B97F4A7C15L;
@@ -290,7 +304,10 @@ final class PermitQueue {
         }
     }
 
-    /** Leaves places with the ticket of a caller that is gone. They would put later callers ahead of other processes. */
+    /**
+     * Removes placeholders that carry the ticket of a caller that has left, because they would put later callers ahead
+     * of other processes.
+     */
     private void requeue(Moment now) {
         Ticket first = callers.queue.element().ticket;
         requeueDue = Alarm.NEVER;
@@ -308,7 +325,10 @@ final class PermitQueue {
         requeueDue = requeuedAt + REQUEUE_INTERVAL;
     }
 
-    /** A place leaves only after its first answer. Otherwise quick callers could cause requests faster than the store answers them. */
+    /**
+     * A placeholder leaves only after its first response. Otherwise, fast callers could generate requests faster than
+     * the store can serve them.
+     */
     private void leaveAll() {
         isSaturated = false;
         missed.clear();
@@ -331,7 +351,7 @@ final class PermitQueue {
         return searches.values().iterator().next();
     }
 
-    /** An answer that takes longer than the lease is worth nothing. */
+    /** A response that takes longer than the lease is useless. */
     private long searchDue() {
         return searches.isEmpty()
                 ? Alarm.NEVER
@@ -348,7 +368,7 @@ final class PermitQueue {
             return lastMiss;
         }
         if (answers.isEmpty() && !caller.triesOnce() && !searches.isEmpty()) {
-            return Refusal.storeUnavailable(new TimeoutException("no answer before the wait ended"));
+            return Refusal.storeUnavailable(new TimeoutException("no response before the wait timed out"));
         }
         return answers.stream()
                 .filter(answer -> answer.cause() != null)

@@ -14,8 +14,11 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the {@link PermitQueue} of each lock whose permits this process waits for. Safe for any thread. The lock of a queue is taken before that of a stripe. */
-@SuppressWarnings("FutureReturnValueIgnored") // the stages only take steps, whose failures are logged
+/**
+ * Runs the {@link PermitQueue} of each lock whose permits this process is waiting for. Thread-safe. A queue's lock is
+ * acquired before a stripe's lock.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // the stages only run steps, whose failures are logged
 final class PermitQueues {
 
     /** The parts of a manager that its queues use. */
@@ -35,7 +38,7 @@ final class PermitQueues {
         this.manager = manager;
     }
 
-    /** The resources of all permits that a caller can get. */
+    /** Returns the resources of all permits that a caller can acquire. */
     static List<Resource> wantedBy(Waiter caller) {
         int limit = caller.options.permits();
         return IntStream.range(0, limit)
@@ -43,7 +46,7 @@ final class PermitQueues {
                 .toList();
     }
 
-    /** Queues a caller that the census has admitted. */
+    /** Queues a caller that has been admitted under the manager's limits. */
     void add(Waiter caller) {
         boolean isAdded = false;
         while (!isAdded) {
@@ -51,7 +54,10 @@ final class PermitQueues {
         }
     }
 
-    /** The caller does not wait any more, and has no handle on a grant that may have come meanwhile. */
+    /**
+     * Called when the caller stops waiting. It has no handle on a grant that may have arrived in the meantime, so such
+     * a grant is released.
+     */
     void giveUp(Waiter caller) {
         stepIfPresent(caller.resource, (queue, now) -> queue.giveUp(caller, now));
         caller.thenAccept(outcome -> {
@@ -77,7 +83,7 @@ final class PermitQueues {
         return Set.copyOf(queues.keySet());
     }
 
-    /** In their order. */
+    /** Returns the waiting callers in queue order. */
     List<Waiter> callers(Resource lock) {
         Running running = queues.get(lock);
         return running == null ? List.of() : running.stepper.take(nanos -> List.copyOf(running.queue.callers.queue));
@@ -101,7 +107,9 @@ final class PermitQueues {
         });
     }
 
-    /** One queue, from its first caller until it is idle. Late answers of the store still reach it afterwards. */
+    /**
+     * One queue, from its first caller until it becomes idle. Late responses from the store still reach it after that.
+     */
     private final class Running implements PermitQueue.View, PermitQueue.Outlet {
 
         private final Resource lock;
@@ -125,7 +133,8 @@ final class PermitQueues {
                     hasCallers = true;
                     queue.add(caller, now);
                     if (manager.census.isShuttingDown()) {
-                        // Admitted just before; the sweep over the queues may have passed here already.
+                        // The caller was admitted just before shutdown, and the sweep over the queues may already have
+                        // passed this one
                         queue.refuseAll(Refusal.SHUT_DOWN, now);
                     }
                 }
@@ -176,7 +185,7 @@ final class PermitQueues {
             serve(caller, ofPlace.waiter.resource, (permit, holder, now) -> permit.reassign(ofPlace, holder, now));
         }
 
-        /** If the lease has ended meanwhile, the caller queues again. */
+        /** If the lease has ended in the meantime, the caller is queued again. */
         private void serve(Waiter caller, Resource permit, Stripe.Step<Waiter, Boolean> give) {
             Waiter holder = new Waiter(caller, permit);
             holder.thenAccept(caller::complete);

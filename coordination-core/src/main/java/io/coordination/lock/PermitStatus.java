@@ -1,10 +1,10 @@
 package io.coordination.lock;
 
 /**
- * The permits of one lock, as this instance sees them.
+ * The permits of one lock, as seen by this instance.
  *
- * @param limit how many permits the lock has, by the options of its callers; the largest number if they differ
- * @param held how many of them this instance holds
- * @param waiting how many acquisitions of this instance wait for one
+ * @param limit the number of permits according to the callers' options; the largest value if they differ
+ * @param held the number of permits that this instance holds
+ * @param waiting the number of acquisitions on this instance that are waiting for a permit
  */
 public record PermitStatus(Resource lock, int limit, int held, int waiting) {}

@@ -5,14 +5,17 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Waits for one permit on behalf of a {@link PermitQueue}, which passes the grant on to its first caller. To a {@link ResourceLock} it is an ordinary
- * waiter. Observers and limits do not see it.
+ * Waits for one permit on behalf of a {@link PermitQueue}, which passes the grant on to its first caller. To a
+ * {@link ResourceLock}, it is an ordinary waiter. It is invisible to observers and does not count toward limits.
  */
 final class Place extends Waiter {
 
     final Permit permit;
 
-    /** The ticket of the caller that was first when this place was created. The place's own ticket may be replaced later. */
+    /**
+     * The ticket of the caller that was first in the queue when this placeholder was created. The placeholder's own
+     * ticket may be replaced later.
+     */
     final Ticket callersTicket;
 
     /** Completes if the first attempt ends without a grant. */
@@ -29,7 +32,7 @@ final class Place extends Waiter {
         this.callersTicket = caller.ticket;
     }
 
-    /** Passes an effect to its place. Returns false if it does not concern a place. */
+    /** Applies an effect to its placeholder. Returns false if the effect does not concern a placeholder. */
     static boolean takes(Effect effect) {
         if (!(effect.waiter() instanceof Place place)) {
             return false;
