@@ -18,10 +18,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Looks once a second, in one call, which of the awaited locks are free. So waiters learn of a release in time where no wake-up comes: behind a
- * connection pooler, without rights to a channel, or from a store that sends none.
+ * Polls the store once a second, in a single call, to find out which awaited locks are free. Waiters therefore notice a
+ * release promptly even if no wake-up arrives, for example behind a connection pooler, without permission to use a
+ * channel, or with a store that sends no wake-ups.
  *
- * <p>Threads, blocking and failure: as the store behind it. A look that fails is repeated a second later.
+ * <p>Threading, blocking and failure behavior are those of the underlying store. A failed poll is retried a second
+ * later.
  */
 public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable {
 
@@ -29,7 +31,7 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
 
     private static final long INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
-    /** Replaces a wait of zero: the look brings the next attempt forward, unless it fails. */
+    /** Replaces a wait of zero. A successful poll triggers the next attempt earlier. */
     private static final Duration UNTIL_THE_LOOK_FAILS = Duration.ofSeconds(5);
 
     private final BlockingLeaseStore store;
@@ -39,18 +41,21 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
     private final Alarm alarm;
     private final Executor worker;
 
-    /** The ticket of the latest refused attempt. */
+    /** The ticket of the latest rejected attempt for each resource. */
     private final Map<Resource, Ticket> awaited = new ConcurrentHashMap<>();
 
-    /** Finds locks that are free. */
+    /** A query that finds free locks. */
     @FunctionalInterface
     public interface Look {
 
-        /** Returns the locks that are free. Throws if there is no answer. */
+        /** Returns the given locks that are free. Throws an exception if the store does not respond. */
         Collection<Resource> free(List<Resource> awaited) throws Exception;
     }
 
-    /** Looks for free locks with {@code look}, and tells the listeners of {@code wakeUps}. Scheduler and time source have the same clock. */
+    /**
+     * Creates a store that finds free locks with the given query and notifies the listeners of {@code wakeUps}. The
+     * scheduler and the time source must use the same clock.
+     */
     public PolledLeaseStore(
             BlockingLeaseStore store,
             Look look,
@@ -126,12 +131,12 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
     private void look() {
         try {
             for (Resource free : look.free(List.copyOf(awaited.keySet()))) {
-                // A waiter that is woken asks the store again, and is added again if it is refused
+                // A woken waiter retries, and is added again if the store rejects it
                 awaited.remove(free);
                 wakeUps.mayBeFree(free);
             }
         } catch (Exception e) {
-            log.debug("Free locks could not be looked for, which is tried again in a second", e);
+            log.debug("Polling for free locks failed; retrying in one second", e);
         }
         if (!awaited.isEmpty()) {
             alarm.ringNoLaterThan(time.nanos() + INTERVAL);

@@ -4,7 +4,7 @@ import io.coordination.lock.LockNotAcquiredException.Reason;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Why a waiter gets no lease. */
+/** The reason why a waiter does not get a lease. */
 record Refusal(
         Reason reason,
         @Nullable String holder,
@@ -28,7 +28,7 @@ record Refusal(
         return new Refusal(Reason.STORE_UNAVAILABLE, null, cause, null, null);
     }
 
-    /** @param value as {@link LeaseStore#bottleneck} */
+    /** @param value see {@link LeaseStore#bottleneck} */
     Refusal withBottleneck(@Nullable String value) {
         return new Refusal(reason, holder, cause, value, deadlock);
     }
@@ -36,9 +36,7 @@ record Refusal(
     String inWords(Resource resource, Duration waited) {
         String notAcquired = "The lock " + resource + " was not acquired";
         if (deadlock != null) {
-            return notAcquired + " because of a deadlock: " + deadlock
-                    + ". This caller was refused, so that the others can go on. Take the locks in one call"
-                    + " (repeat @WithLock, or use runAll), or in the same order everywhere.";
+            return notAcquired + " because of a deadlock: " + deadlock + ". This caller was refused so that the others can proceed." + " Take the locks in one call (repeat @WithLock, or use runAll), or in the same order" + " everywhere.";
         }
         if (bottleneck != null) {
             return notAcquired + " within " + waited.toMillis() + " ms, and nothing is held. " + bottleneck;
@@ -49,12 +47,9 @@ record Refusal(
                         + (holder == null ? "others held it." : "held by " + holder + ".")
                         + " Raise wait-at-most, shorten the work done under the lock, or handle this exception.";
             case STORE_UNAVAILABLE ->
-                notAcquired + " within " + waited.toMillis()
-                        + " ms: the store did not answer (" + cause
-                        + "). Nothing is held. Try again; if it keeps failing, check the store.";
+                notAcquired + " within " + waited.toMillis() + " ms: the store did not answer (" + cause + "). Nothing is held. Retry; if it keeps failing, check the store.";
             case FULL ->
-                notAcquired + ": this instance already has as many waiters or resources as it may have."
-                        + " Let fewer callers in at once, shorten wait-at-most, or raise the limits.";
+                notAcquired + ": this instance has reached its limit of waiters or resources." + " Reduce the number of concurrent callers, shorten wait-at-most, or raise the limits.";
             case SHUT_DOWN -> notAcquired + ": the lock manager is shutting down.";
         };
     }

@@ -1,11 +1,11 @@
 package io.coordination.lock;
 
-/** The answer of a store to a release. */
+/** A store's response to a release. */
 public sealed interface ReleaseAnswer {
 
-    /** The acquisition holds nothing and waits for nothing, whether or not it did before. */
+    /** The acquisition no longer holds or waits for the lease, whether or not it did before. */
     record Released() implements ReleaseAnswer {}
 
-    /** The store did not answer: the lease may last until it runs out. */
+    /** The store did not respond, so the lease may remain until it expires. */
     record Unknown(Throwable cause) implements ReleaseAnswer {}
 }

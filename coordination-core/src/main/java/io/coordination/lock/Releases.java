@@ -10,19 +10,19 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Repeats each release until the store confirms it, or until the lease, which is not renewed any more, must have run out. */
+/** Retries each release until the store confirms it or the lease, which is no longer renewed, must have expired. */
 final class Releases {
 
     static final CompletableFuture<Boolean> NONE_PENDING = CompletableFuture.completedFuture(true);
 
-    /** Beyond so many the lease that ends first is left to run out. */
+    /** Beyond this limit, the lease that ends first is left to expire. */
     private static final int MOST = 16;
 
     private final Resource resource;
     private final Queue<Effect> effects;
     private final List<Pending> pending = new ArrayList<>(1);
 
-    /** @param confirmation completes with the first answer of the store, or when the release is given up */
+    /** @param confirmation completes with the store's first response, or when the release is abandoned */
     private record Pending(
             Effect.Release effect, long until, long nextAttempt, long pause, CompletableFuture<Boolean> confirmation) {}
 
@@ -35,7 +35,7 @@ final class Releases {
         begin(ticket, lease, 0, now);
     }
 
-    /** @param holdEnds until then the store may keep the lease for a minimum hold */
+    /** @param holdEnds the time until which the store may keep the lease for a minimum hold */
     void begin(Ticket ticket, Duration lease, long holdEnds, Moment now) {
         long until = Math.max(now.nanos(), holdEnds) + lease.toNanos();
         Pending repeated = find(ticket);
@@ -54,7 +54,10 @@ final class Releases {
         effects.add(effect);
     }
 
-    /** Returns whether the store has confirmed a release that was pending. After an unknown answer it is repeated when due. */
+    /**
+     * Returns whether the store confirmed a pending release. If the outcome is unknown, the release is retried when
+     * due.
+     */
     boolean answered(Ticket ticket, ReleaseAnswer answer) {
         Pending release = find(ticket);
         if (release == null) {

@@ -2,15 +2,15 @@ package io.coordination.lock;
 
 import io.coordination.time.Moment;
 
-/** The answer of a store to a renewal. */
+/** A store's response to a renewal. */
 public sealed interface RenewAnswer {
 
-    /** The lease goes on. The components are those of {@link AcquireAnswer.Granted}. */
+    /** The lease was renewed. The components are the same as in {@link AcquireAnswer.Granted}. */
     record Renewed(Moment countsFrom, boolean othersMayWait) implements RenewAnswer {}
 
-    /** The acquisition holds the lease no longer. */
+    /** The acquisition no longer holds the lease. */
     record NotHeld() implements RenewAnswer {}
 
-    /** The store did not answer: the lease may have been renewed, or not. */
+    /** The store did not respond, so the lease may or may not have been renewed. */
     record Unknown(Throwable cause) implements RenewAnswer {}
 }

@@ -4,7 +4,7 @@ import io.coordination.time.Moment;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** The rules by which a {@link ResourceLock} renews the lease of a grant, and warns of risks to it. */
+/** The rules by which a {@link ResourceLock} renews the lease of a grant and warns when the lease is at risk. */
 final class Renewals {
 
     private Renewals() {}
@@ -25,7 +25,7 @@ final class Renewals {
     }
 
     static void answered(Grant held, LeaseRequest request, RenewAnswer answer, Moment now, Queue<Effect> effects) {
-        // Any other renewal is that of a minimum hold
+        // Any other renewal belongs to a minimum hold
         if (held.waiter.options.renew() && request.lease().equals(held.tenure.lease)) {
             leaseAnswered(held, request, answer, now, effects);
         }

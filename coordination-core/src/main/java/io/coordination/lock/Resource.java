@@ -4,12 +4,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
 /**
- * The name of a kind of thing, and the key of one thing of that kind; the key is empty if there is only one. Names are few, and tag meters. Keys may
- * be many, and do not. Both have no control characters and half surrogate pairs, and together at most {@value #LONGEST} characters.
+ * Identifies a lockable resource by a name, which denotes its kind, and a key, which denotes one resource of that kind.
+ * The key is empty if there is only one. Names should be few, because they are used as meter tags; keys may be many and
+ * are not. Neither may contain control characters or unpaired surrogates, and together they may have at most
+ * {@value #LONGEST} characters.
  */
 public record Resource(String name, String key) {
 
-    /** The most characters that name and key may have together. */
+    /** The maximum combined length of the name and the key. */
     public static final int LONGEST = 512;
 
     public Resource {
@@ -17,18 +19,16 @@ public record Resource(String name, String key) {
         Objects.requireNonNull(key, "key");
         if (name.isBlank()) {
             throw new IllegalArgumentException(
-                    "A lock name has at least one visible character, but was \"" + escaped(name) + "\".");
+                    "A lock name must have at least one visible character, but was \"" + escaped(name) + "\".");
         }
         requireText("name", name);
         requireText("key", key);
         if (name.length() + key.length() > LONGEST) {
-            throw new IllegalArgumentException("A lock name and its key have at most " + LONGEST
-                    + " characters together, but \"" + escaped(name) + "\" has " + name.length() + " and its key "
-                    + key.length() + ". Use a shorter key, such as an id.");
+            throw new IllegalArgumentException("A lock name and its key must have at most " + LONGEST + " characters together, but \"" + escaped(name) + "\" has " + name.length() + " and its key " + key.length() + ". Use a shorter key, such as an id.");
         }
     }
 
-    /** Returns the only resource of its kind. */
+    /** Returns the resource with the given name and no key. */
     public static Resource named(String name) {
         return new Resource(name, "");
     }
@@ -43,14 +43,14 @@ public record Resource(String name, String key) {
             char c = text.charAt(i);
             if (Character.isISOControl(c)) {
                 throw new IllegalArgumentException(
-                        "A lock " + what + " has no control characters, but was \"" + escaped(text) + "\".");
+                        "A lock " + what + " must not contain control characters, but was \"" + escaped(text) + "\".");
             }
             hasSurrogates |= Character.isSurrogate(c);
         }
-        // Half a pair cannot be sent or stored: two resources would become one.
+        // An unpaired surrogate cannot be sent or stored, so two different resources could become equal.
         if (hasSurrogates && !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
             throw new IllegalArgumentException(
-                    "A lock " + what + " has no half surrogate pairs, but was \"" + escaped(text) + "\".");
+                    "A lock " + what + " must not contain unpaired surrogates, but was \"" + escaped(text) + "\".");
         }
     }
 
@@ -66,7 +66,7 @@ public record Resource(String name, String key) {
         return text.length() > 80 ? out.append("...").toString() : out.toString();
     }
 
-    /** For people, in messages and logs; never parsed. */
+    /** Returns a human-readable form for messages and logs. It is never parsed. */
     @Override
     public String toString() {
         return key.isEmpty() ? "\"" + name + "\"" : "\"" + name + "\" [" + key + "]";

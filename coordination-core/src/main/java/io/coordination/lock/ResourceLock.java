@@ -10,18 +10,22 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lock of one resource in one process: a pure state machine. Time comes in with every step, effects go out, and
- * {@link #due()} says when the next step is wanted. It reads no clock, takes no lock and calls only the {@link FastPath}; one step at a time.
+ * The lock of one resource in one process, as a pure state machine. Each step receives the current time and emits
+ * effects, and {@link #due()} returns when the next step is needed. The class reads no clock, acquires no lock and
+ * calls only the {@link FastPath}. Steps must not run concurrently.
  *
  * <pre>
- * state      means                                  leaves by
- * IDLE       not wanted in this process             want -> ASKING, or HELD by the fast path
- * ASKING     waiters; one request with the store    granted -> HELD; last waiter gone -> IDLE, request withdrawn
- * HELD       a tenure, its first waiter's grant     released -> HELD by hand-over, ASKING or IDLE, or RESTING; lost -> ASKING, IDLE or RESTING
- * RESTING    only the minimum hold remains          hold passed -> as if released then; shut down -> IDLE, the store keeps the hold
+ * state      meaning                                  transitions
+ * IDLE       not requested in this JVM             acquire -> ASKING, or HELD by the fast path
+ * ASKING     waiters; one request to the store    granted -> HELD; last waiter gone -> IDLE, request withdrawn
+ * HELD       a tenure, its first waiter's grant     released -> HELD by hand-over, ASKING or IDLE, or RESTING; lost ->
+ * ASKING, IDLE or RESTING
+ * RESTING    only the minimum hold remains          hold passed -> as if released then; shut down -> IDLE, the store
+ * keeps the hold
  * </pre>
  *
- * Beside these, releases are repeated until the store has confirmed them or the lease must have run out. See also {@link MinimumHolds}.
+ * In every state, releases are retried until the store confirms them or the lease must have expired. See also
+ * {@link MinimumHolds}.
  */
 final class ResourceLock {
 
@@ -32,10 +36,10 @@ final class ResourceLock {
     final Waiters waiters = new Waiters();
     private final Releases releases;
 
-    /** Present exactly in the state ASKING. */
+    /** Non-null exactly in the ASKING state. */
     private @Nullable StoreRequest asking;
 
-    /** Present exactly in the states HELD and RESTING. In RESTING it is over. */
+    /** Non-null exactly in the HELD and RESTING states. In RESTING, the grant has already ended. */
     private @Nullable Grant grant;
 
     private boolean isShuttingDown;
@@ -78,25 +82,30 @@ final class ResourceLock {
         return waiter;
     }
 
-    /** The caller does not wait any more, and has no handle on a grant that may have come meanwhile. */
+    /**
+     * Called when the caller has stopped waiting and has no handle to a grant that may have arrived in the meantime.
+     */
     void giveUp(Waiter waiter, Moment now) {
         loseIfOver(now);
         if (waiters.queue.remove(waiter)) {
             effects.add(new Effect.GaveUp(waiter, now));
             withdrawIfNobodyWaits(now);
         } else if (grant != null && grant.waiter == waiter) {
-            // Nothing was done under it, so its minimum hold does not apply.
+            // No work was done under this grant, so its minimum hold does not apply.
             GrantEnds.release(grant, now, effects);
             passOn(grant, now);
         }
     }
 
-    /** Gives a lease that was requested elsewhere in this process to a waiter. Returns false, and releases the lease, if that is not possible. */
+    /**
+     * Grants a waiter a lease that was requested elsewhere in this process. If that is not possible, releases the lease
+     * and returns false.
+     */
     boolean adopt(LeaseRequest request, AcquireAnswer.Granted granted, Waiter waiter, Moment now) {
         loseIfOver(now);
         Tenure begun = Tenure.of(request, granted, now);
         if (grant != null && grant.isOver() && !begun.isOver(now)) {
-            // The store does not have its minimum hold any more.
+            // The store no longer keeps the previous grant's minimum hold.
             end(grant.tenure, now);
         }
         if (grant != null || begun.isOver(now)) {
@@ -108,14 +117,14 @@ final class ResourceLock {
         if (asking != null) {
             releases.begin(asking.ticket, asking.lease, now);
             asking = null;
-            // A released ticket is never used again.
+            // A released ticket is never reused.
             waiters.queue.element().ticket = tickets.next(now);
             waiters.tellAll(effects);
         }
         return true;
     }
 
-    /** Gives an unused grant to another waiter. Returns false if it has ended. */
+    /** Reassigns an unused grant to another waiter. Returns false if the grant has ended. */
     boolean reassign(Grant unused, Waiter waiter, Moment now) {
         loseIfOver(now);
         boolean isHeld = grant == unused && !unused.isOver();
@@ -125,12 +134,12 @@ final class ResourceLock {
         return isHeld;
     }
 
-    /** Ends a request that this lock does not wait for. */
+    /** Withdraws a request that this lock is not waiting for. */
     void withdraw(LeaseRequest request, Moment now) {
         releases.begin(request.ticket(), request.lease(), now);
     }
 
-    /** Ends a wait early, unless it has ended. */
+    /** Ends a wait early, unless it has already ended. */
     void refuse(Waiter waiter, Refusal refusal, Moment now) {
         loseIfOver(now);
         if (waiters.queue.remove(waiter)) {
@@ -167,7 +176,7 @@ final class ResourceLock {
     void releaseAnswered(Ticket ticket, ReleaseAnswer answer, Moment now) {
         loseIfOver(now);
         if (releases.answered(ticket, answer) && asking != null) {
-            // Our own lease was in the way of our own request.
+            // Our own lease may have been blocking our request.
             asking.cleared(now);
             attemptIfDue(now);
         }
@@ -205,7 +214,10 @@ final class ResourceLock {
         }
     }
 
-    /** A hint that the resource may be free. If this process holds it, others want it. */
+    /**
+     * Handles a hint that the resource may be free. If this process holds the resource, the hint means that other
+     * processes are waiting for it.
+     */
     void woken(Moment now) {
         loseIfOver(now);
         if (grant != null) {
@@ -217,7 +229,7 @@ final class ResourceLock {
         }
     }
 
-    /** Ends the present grant, or the minimum hold after it. Returns null if there is neither. */
+    /** Ends the current grant or the minimum hold that follows it. Returns null if there is neither. */
     @Nullable
     LeaseLoss revoke(Moment now) {
         loseIfOver(now);
@@ -253,7 +265,7 @@ final class ResourceLock {
 
     // ---- queries
 
-    /** When the next {@link #tick} is wanted, on the monotonic clock; {@link Long#MAX_VALUE} for never. */
+    /** Returns when the next {@link #tick} is needed, on the monotonic clock, or {@link Long#MAX_VALUE} if never. */
     long due() {
         long due = Math.min(releases.due(), waiters.due());
         due = asking == null ? due : Math.min(due, asking.due());
@@ -269,18 +281,21 @@ final class ResourceLock {
         return grant;
     }
 
-    /** Completes when the store has answered the release or the minimum hold of a grant; at once if neither is pending. */
+    /**
+     * Completes when the store has responded to the release or minimum hold of a grant, or immediately if neither is
+     * pending.
+     */
     CompletableFuture<Boolean> confirmation(Grant ended) {
         return grant == ended ? MinimumHolds.confirmation(ended) : releases.confirmation(ended.tenure.ticket);
     }
 
-    /** Why its waiters have no grant; null if the store has not answered yet. */
+    /** Returns the reason why the waiters have no grant, or null if the store has not responded yet. */
     @Nullable
     Refusal lastAnswer() {
         return grant == null && (asking == null || !asking.wasAnswered()) ? null : refusal();
     }
 
-    /** The holder in another process that the store has named last; null if that is not known. */
+    /** Returns the holder in another process that the store last reported, or null if it is unknown. */
     AcquireAnswer.@Nullable Busy heldElsewhere() {
         return asking == null ? null : asking.lastBusy();
     }
@@ -315,16 +330,16 @@ final class ResourceLock {
         }
         asking = null;
         Tenure begun = Tenure.of(request, granted, now);
-        Waiter first = Objects.requireNonNull(waiters.queue.peek(), "a request has a waiter");
+        Waiter first = Objects.requireNonNull(waiters.queue.peek(), "a request must have a waiter");
         if (begun.isOver(now)) {
             withdraw(request, now);
-            // A released ticket is never used again.
+            // A released ticket is never reused.
             first.ticket = tickets.next(now);
             asking = new StoreRequest(first);
-            asking.failed(new TimeoutException("the grant came when its lease had run out"), now);
+            asking.failed(new TimeoutException("the grant arrived after its lease had expired"), now);
             afterFruitlessAttempt(now);
         } else if (!first.options.lease().equals(request.lease())) {
-            // Asked for by an earlier waiter, who wanted another lease and has left.
+            // The lease was requested by an earlier waiter, which needed a different duration and has left.
             end(begun, now);
         } else {
             give(waiters.queue.remove(), begun, now);
@@ -336,7 +351,7 @@ final class ResourceLock {
         effects.add(new Effect.Give(grant));
     }
 
-    /** Releases the lease, and asks for a new one for the next waiter. */
+    /** Releases the lease and requests a new lease for the next waiter. */
     private void end(Tenure over, Moment now) {
         releases.begin(over.ticket, over.lease, MinimumHolds.end(grant, effects), now);
         forgetGrant(now);
@@ -350,7 +365,7 @@ final class ResourceLock {
         }
     }
 
-    /** The first thing in every step, so that nothing that comes late revives a lease. */
+    /** Called first in every step, so that a late event cannot revive an expired lease. */
     void loseIfOver(Moment now) {
         if (grant != null && grant.tenure.isOver(now)) {
             lose(grant, LeaseLoss.Reason.EXPIRED, now);

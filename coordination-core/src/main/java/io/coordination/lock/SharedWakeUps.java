@@ -15,16 +15,17 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Wake-ups between processes, for stores that send none. They travel as short texts over links, a database or Redis.
+ * Wake-ups between processes, for stores that do not send their own. They are sent as short strings over a carrier:
+ * links, a database or Redis.
  *
- * <p>Threads: any. Blocking: as the carrier does.
+ * <p>Thread-safe. Methods block only if the carrier does.
  */
 public final class SharedWakeUps implements WakeUps {
 
-    /** The destination of wake-ups that travel over links. */
+    /** The destination of wake-ups sent over links. */
     public static final Destination DESTINATION = new Destination("wake-ups");
 
-    /** The receiver of a wake-up that says that a resource may be free. */
+    /** The receiver of a wake-up that notifies all processes that a resource may be free. */
     public static final String EVERYBODY = "";
 
     /** The processes that a carrier reaches. */
@@ -41,7 +42,10 @@ public final class SharedWakeUps implements WakeUps {
     private final List<Consumer<? super Resource>> listeners = new CopyOnWriteArrayList<>();
     private final List<Function<String, Optional<String>>> decryptions = new CopyOnWriteArrayList<>();
 
-    /** The carrier takes a text for all processes, with or without this one, and may lose it. */
+    /**
+     * Creates wake-ups whose carrier sends each text to all processes, optionally including this one. The carrier may
+     * lose texts.
+     */
     public SharedWakeUps(ProcessId self, Consumer<String> carrier) {
         this(self, texts -> texts.forEach(carrier), Reach.ALL);
     }
@@ -52,12 +56,17 @@ public final class SharedWakeUps implements WakeUps {
         this.carrier = carrier;
     }
 
-    /** Wake-ups that may not reach all processes of the store. They reach none before {@link #useLinks}. */
+    /**
+     * Creates wake-ups that may not reach all processes that use the store. They reach no process until
+     * {@link #useLinks} is called.
+     */
     public static SharedWakeUps partial(ProcessId self) {
         return new SharedWakeUps(self, texts -> {}, Reach.SOME);
     }
 
-    /** As the constructor, with a carrier that outsiders can read. It takes several texts in one call. */
+    /**
+     * Like the constructor, but for a carrier that outsiders can read. The carrier accepts several texts in one call.
+     */
     public static SharedWakeUps exposed(ProcessId self, Consumer<List<String>> carrier) {
         return new SharedWakeUps(self, carrier, Reach.OUTSIDERS_TOO);
     }
@@ -68,22 +77,31 @@ public final class SharedWakeUps implements WakeUps {
         return wakeUps;
     }
 
-    /** If false, a holder must assume that other processes wait, and waiters must poll. */
+    /**
+     * Returns whether wake-ups reach all processes. If not, a holder must assume that other processes are waiting, and
+     * waiters must poll.
+     */
     public boolean reachesAll() {
         return reach != Reach.SOME;
     }
 
-    /** If true, outsiders can read the carrier, so a store must encrypt its texts. {@link #free} and {@link #wanted} never encrypt. */
+    /**
+     * Returns whether outsiders can read the carrier, in which case a store must encrypt its texts. {@link #free} and
+     * {@link #wanted} never encrypt.
+     */
     public boolean isExposed() {
         return reach == Reach.OUTSIDERS_TOO;
     }
 
-    /** Receives the encrypted texts of a store from now on. They must have one line. The function returns empty for any other text, and does not block. */
+    /**
+     * Registers a function that decrypts a store's texts. Encrypted texts must be a single line. The function must
+     * return an empty result for any other text, and must not block.
+     */
     public void addDecryption(Function<String, Optional<String>> decryption) {
         decryptions.add(decryption);
     }
 
-    /** Sends and receives over this channel from now on. */
+    /** Switches to sending and receiving over the given channel. */
     public void useLinks(Channel channel) {
         carrier = texts -> {
             for (String text : texts) {
@@ -100,43 +118,49 @@ public final class SharedWakeUps implements WakeUps {
                 received(new String(body.bytes(), StandardCharsets.UTF_8));
             } catch (IllegalArgumentException malformed) {
                 throw new MalformedMessageException(
-                        "A wake-up of " + from + " is malformed: " + malformed.getMessage());
+                        "A wake-up from " + from + " is malformed: " + malformed.getMessage());
             }
         });
     }
 
-    /** If false, the carrier does not deliver to this process at present, so a holder here must assume that other processes wait. */
+    /**
+     * Returns whether the carrier currently delivers to this process. If not, a local holder must assume that other
+     * processes are waiting.
+     */
     public boolean isReceiving() {
         return isReceiving;
     }
 
-    /** The carrier reports here whether it delivers to this process. It is expected to at first. */
+    /** Called by the carrier to report whether it delivers to this process. The initial value is true. */
     public void setReceiving(boolean value) {
         isReceiving = value;
     }
 
-    /** Tells all processes that a resource may be free. */
+    /** Notifies all processes that a resource may be free. */
     public void free(Resource resource) {
         send(List.of(text(EVERYBODY, resource)));
     }
 
-    /** Tells the process that holds a resource that another process wants it. */
+    /** Notifies the process that holds a resource that another process is waiting for it. */
     public void wanted(Resource resource, String holder) {
         send(List.of(text(holder, resource)));
     }
 
-    /** Sends texts that {@link #text} has made, encrypted or not. */
+    /** Sends texts created by {@link #text}, which may be encrypted. */
     public void send(List<String> texts) {
         if (!texts.isEmpty()) {
             carrier.accept(texts);
         }
     }
 
-    /** Receives a text that {@link #text} has made, encrypted or not. Throws {@link IllegalArgumentException} if it is no wake-up. */
+    /**
+     * Receives a text created by {@link #text}, which may be encrypted. Throws {@link IllegalArgumentException} if it
+     * is not a valid wake-up.
+     */
     public void received(String text) {
         String[] parts = decrypted(text).split("\n", -1);
         if (parts.length != 3) {
-            throw new IllegalArgumentException("It has " + parts.length + " lines, and not 3.");
+            throw new IllegalArgumentException("A wake-up must have 3 lines, but has " + parts.length + ".");
         }
         Resource resource = Resource.of(parts[1], parts[2]);
         if (parts[0].equals(EVERYBODY) || parts[0].equals(self)) {
@@ -154,7 +178,7 @@ public final class SharedWakeUps implements WakeUps {
                 .orElse(text);
     }
 
-    /** Tells only the listeners in this process. */
+    /** Notifies only the listeners in this process. */
     void mayBeFree(Resource resource) {
         listeners.forEach(listener -> listener.accept(resource));
     }
@@ -165,7 +189,10 @@ public final class SharedWakeUps implements WakeUps {
         return () -> listeners.remove(listener);
     }
 
-    /** A wake-up as text, for stores that send it themselves: a line for the receiver, or {@link #EVERYBODY}, and two for the resource. */
+    /**
+     * Encodes a wake-up for stores that send it themselves: one line for the receiver or {@link #EVERYBODY}, and two
+     * lines for the resource.
+     */
     public static String text(String to, Resource resource) {
         return to + "\n" + resource.name() + "\n" + resource.key();
     }

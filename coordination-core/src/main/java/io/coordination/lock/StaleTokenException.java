@@ -2,12 +2,12 @@ package io.coordination.lock;
 
 import io.coordination.CoordinationException;
 
-/** The protected resource has refused a token, because a later holder has written with a higher one. */
+/** Thrown when the protected resource rejects a token because a later holder has written with a higher token. */
 public final class StaleTokenException extends CoordinationException {
 
     private static final long serialVersionUID = 1L;
 
-    /** The token is lower than one that was seen. */
+    /** Creates an exception for a token that is lower than one already seen. */
     public StaleTokenException(Resource resource, FencingToken token) {
         super(
                 "The write to " + resource + " with token " + token + " was refused: a later holder of the lease has"

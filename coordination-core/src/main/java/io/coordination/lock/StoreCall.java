@@ -6,7 +6,10 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A request on its way to a blocking store, and the callers that wait for its answer. It belongs to one {@link CallQueue}. */
+/**
+ * A pending request to a blocking store, with the callers waiting for its response. It belongs to one
+ * {@link CallQueue}.
+ */
 final class StoreCall {
 
     enum Kind {
@@ -22,10 +25,10 @@ final class StoreCall {
     /** Null for a release. */
     private @Nullable LeaseRequest request;
 
-    /** The callers that have no answer yet, and the latest one in any case. */
+    /** The callers that have not received a response yet. Always includes the latest caller. */
     final List<Caller> callers = new ArrayList<>(1);
 
-    /** The acquisition or release of the same resource that is sent after this one. */
+    /** The next acquisition or release to send for the same resource. */
     @Nullable
     StoreCall next;
 
@@ -35,7 +38,7 @@ final class StoreCall {
     boolean isSent;
     boolean isDone;
 
-    /** Waits for the answer until its deadline. */
+    /** A caller that waits for the response until its deadline. */
     static final class Caller {
         final Kind kind;
         final Consumer<Object> reply;
@@ -91,7 +94,7 @@ final class StoreCall {
         return Objects.requireNonNull(request, "a release has no request");
     }
 
-    /** Sends the request of a repetition instead of this one, and answers the callers of both. */
+    /** Replaces this request with that of a retry. The response is delivered to the callers of both. */
     void merge(StoreCall repetition) {
         request = repetition.request;
         callers.removeIf(caller -> caller.isAnswered);

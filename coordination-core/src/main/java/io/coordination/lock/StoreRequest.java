@@ -6,14 +6,17 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The request of this process for a lease, on behalf of its first waiter. There is one at a time for a resource. Between two attempts
- * it waits for a wake-up, or until it is worth asking again.
+ * This process's request for a lease, on behalf of its first waiter. There is at most one per resource. Between
+ * attempts, it waits for a wake-up or for the next retry time.
  */
 final class StoreRequest {
 
     private static final long LONGEST_BACK_OFF = 5_000_000_000L;
 
-    /** So many wake-ups within a retry interval lead to an attempt: of several processes that are woken one is served, and the others soon will be. */
+    /**
+     * The maximum number of wake-ups per retry interval that trigger an attempt. When several processes are woken, one
+     * is served and the others follow soon.
+     */
     private static final int MOST_WOKEN = 16;
 
     final Ticket ticket;
@@ -35,7 +38,7 @@ final class StoreRequest {
         this.pause = first.options.retryInterval().toNanos();
     }
 
-    /** When something is to be done: the next attempt, or giving up an attempt that the store does not answer. */
+    /** Returns when the next attempt is due, or when the outstanding attempt times out. */
     long due() {
         return due;
     }
@@ -53,7 +56,7 @@ final class StoreRequest {
         outstanding = request;
         wokenMeanwhile = false;
         clearedMeanwhile = false;
-        // A grant counts from its attempt: an answer that takes longer than the lease is worth nothing.
+        // A lease is measured from the start of its attempt, so a response that takes longer than the lease is useless.
         due = now.nanos() + lease.toNanos();
         return request;
     }
@@ -89,8 +92,9 @@ final class StoreRequest {
     }
 
     /**
-     * The store has confirmed the release of a lease of this process, which may have been in the way. That happens once for each release, so it needs
-     * no limit. It must not use up the one wake-up by which a store says that this request is served.
+     * Called when the store has confirmed the release of a lease of this process, which may have blocked this request.
+     * This happens once per release, so it needs no limit. It must not consume the single wake-up with which a store
+     * signals that this request is next.
      */
     void cleared(Moment now) {
         if (outstanding != null) {
@@ -100,7 +104,7 @@ final class StoreRequest {
         }
     }
 
-    /** Brings the next attempt forward to now, unless many wake-ups have come to nothing within a retry interval. */
+    /** Makes the next attempt due immediately, unless too many wake-ups within the retry interval were unsuccessful. */
     void woken(Moment now) {
         if (outstanding != null) {
             wokenMeanwhile = true;
@@ -125,14 +129,16 @@ final class StoreRequest {
         return failure == null ? Refusal.busy(busy == null ? null : busy.holder()) : Refusal.storeUnavailable(failure);
     }
 
-    /** For a waiter whose time is up. Without any answer it is not known whether the lock is busy. */
+    /**
+     * Returns the refusal for a waiter that timed out. Without any response, it is unknown whether the lock is busy.
+     */
     Refusal refusalOutOfTime() {
         return !wasAnswered() && outstanding != null
                 ? Refusal.storeUnavailable(new TimeoutException("no answer before the wait ended"))
                 : refusal();
     }
 
-    /** The latest answer that another process has the lease; null if there was none. */
+    /** Returns the latest response stating that another process holds the lease, or null if there was none. */
     AcquireAnswer.@Nullable Busy lastBusy() {
         return busy;
     }

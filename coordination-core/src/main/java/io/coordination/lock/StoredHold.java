@@ -6,12 +6,15 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** How much of the minimum hold of one grant the store has. {@link MinimumHolds} has the rules. Times are on the monotonic clock. */
+/**
+ * Tracks how much of a grant's minimum hold the store has recorded. See {@link MinimumHolds} for the rules. Times are
+ * on the monotonic clock.
+ */
 final class StoredHold {
 
     private final Tenure tenure;
 
-    /** The longest renewal that the store grants. */
+    /** The maximum renewal that the store grants. */
     private final long longestRenewal;
 
     private Moment since;
@@ -26,7 +29,7 @@ final class StoredHold {
 
     boolean isShuttingDown;
 
-    /** Present while a request has no answer. */
+    /** Non-null while a request is awaiting its response. */
     @Nullable
     CompletableFuture<Boolean> confirmation;
 
@@ -57,12 +60,12 @@ final class StoredHold {
         return !hasExpired && !isConfirmed();
     }
 
-    /** Whether the hold has not passed, and the store can keep the rest of it without this process. */
+    /** Whether the hold has not yet elapsed and the store can keep the remainder without this process. */
     boolean fitsInStore(Moment now) {
         return now.nanos() < until && until - now.nanos() <= longestRenewal;
     }
 
-    /** The monotonic clock stands still while the machine is suspended. */
+    /** Checks both clocks, because the monotonic clock stops while the machine is suspended. */
     boolean hasPassedByAnyClock(Moment now) {
         return now.nanosSince(since) >= until - since.nanos();
     }
@@ -71,7 +74,10 @@ final class StoredHold {
         return needsRenewals() ? Math.max(nextAttempt, until - longestRenewal) : Alarm.NEVER;
     }
 
-    /** Returns the length to ask for. Pauses grow, because a store cannot merge waiting renewals of different lengths. */
+    /**
+     * Returns the duration to request. The retry delay grows, because a store cannot merge pending renewals of
+     * different lengths.
+     */
     Duration attempt(Moment now) {
         nextAttempt = now.nanos() + Math.max(tenure.lease.toNanos(), now.nanos() - since.nanos()) / 12;
         requestedUntil = Math.max(requestedUntil, until);
@@ -89,7 +95,7 @@ final class StoredHold {
     }
 
     void renewed(LeaseRequest request, RenewAnswer.Renewed answer) {
-        // The answer may be that to an earlier request of the same length
+        // The response may belong to an earlier request of the same length
         long end = Math.min(request.sentAt().nanos(), answer.countsFrom().nanos())
                 + request.lease().toNanos();
         if (end > confirmedUntil) {
@@ -98,19 +104,22 @@ final class StoredHold {
         }
     }
 
-    /** A store that was written for release 0.1 or 0.2 may let an ordinary renewal shorten the lease. */
+    /** A store written for release 0.1 or 0.2 may let an ordinary renewal shorten the lease. */
     void forgetIfRenewedSince() {
         if (tenure.countsFromAfter(confirmedFrom)) {
             confirmedUntil = 0;
         }
     }
 
-    /** The store may keep the lease until then, whatever it has answered; 0 if it was never asked to. */
+    /**
+     * Returns the time until which the store may keep the lease, regardless of its responses, or 0 if no hold was
+     * requested.
+     */
     long requestedUntil() {
         return requestedUntil;
     }
 
-    /** The part of the hold that is left, if the store has confirmed it; otherwise zero. */
+    /** Returns the remaining hold if the store has confirmed it, and zero otherwise. */
     Duration remaining(Moment now) {
         return Duration.ofNanos(isConfirmed() ? Math.max(0, until - now.nanos()) : 0);
     }

@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Some of the resources of a manager, and the lock under which their steps are taken. A step runs on the thread that brings the event.
- * The effects of a resource are done by one of the threads that stepped, after it has left the lock.
+ * A subset of a manager's resources, with the lock that guards their steps. A step runs on the thread that delivers the
+ * event. A resource's effects are run by one of the stepping threads, after it has released the lock.
  */
 final class Stripe {
 
-    /** So many unused resources are kept: those that were used last are likely to be used next. */
+    /** The number of idle resources to keep, because recently used resources are likely to be used again. */
     static final int MOST_LINGERING = 8;
 
     private static final Logger log = SanitizingLogger.named("io.coordination.lock");
@@ -48,12 +48,12 @@ final class Stripe {
             one.timer != other.timer ? Long.compare(one.timer, other.timer) : Long.compare(one.number, other.number));
     private long numbers;
 
-    /** A step that gets its argument, so that no lambda is allocated for each call. */
+    /** A step that receives its argument as a parameter, which avoids allocating a lambda per call. */
     interface Step<A, T extends @Nullable Object> {
         T take(ResourceLock lock, A argument, Moment now);
     }
 
-    /** A resource that this process wants or holds, or did until a moment ago. */
+    /** A resource that this process holds or waits for, or did so recently. */
     static final class Entry {
 
         final Resource resource;
@@ -61,15 +61,18 @@ final class Stripe {
         final ArrayDeque<Effect> effects = new ArrayDeque<>(4);
         final ResourceLock lock;
 
-        /** Whether this process wants or holds the resource. If not, it may be dropped at any time. */
+        /** Whether this process holds or waits for the resource. If not, the entry may be dropped at any time. */
         boolean active;
 
         boolean lingering;
 
-        /** Whether a thread is doing the effects now. */
+        /** Whether a thread is currently running the effects. */
         boolean draining;
 
-        /** Its place among the timers. Never later than the lock is due: an early wake-up costs one look. */
+        /**
+         * The entry's position among the timers. It is never later than the lock's due time; firing early costs only
+         * one extra check.
+         */
         long timer = Alarm.NEVER;
 
         Entry(Resource resource, long number, Tickets tickets, @Nullable FastPath fastPath) {
@@ -122,7 +125,7 @@ final class Stripe {
         return result;
     }
 
-    /** Takes a step if this process wants or holds the resource. */
+    /** Runs a step if this process holds or waits for the resource. */
     void stepIfPresent(Resource resource, BiConsumer<ResourceLock, Moment> step) {
         Entry entry;
         Effect first;
@@ -140,7 +143,7 @@ final class Stripe {
         drain(entry, first);
     }
 
-    /** Takes the steps that are due; returns when the next one will be. */
+    /** Runs the steps that are due, and returns when the next step is due. */
     long tick() {
         while (true) {
             Entry entry;
@@ -172,7 +175,10 @@ final class Stripe {
         resources.forEach(resource -> stepIfPresent(resource, ResourceLock::shutDown));
     }
 
-    /** A thread that calls {@link System#exit} within the frame of its lease never goes on. Without a frame, its lease may be in other hands. */
+    /**
+     * A thread that calls {@link System#exit} within the frame of its lease never resumes. A lease without a frame is
+     * left alone, because it may have been passed to another thread.
+     */
     void releaseLeasesOfExitingThreads() {
         List<Grant> held = new ArrayList<>();
         forEach((resource, each) -> Optional.ofNullable(each.held()).ifPresent(held::add));
@@ -204,15 +210,18 @@ final class Stripe {
         }
     }
 
-    /** A step is short: most often the lock is free again before a thread could be parked. */
-    @SuppressWarnings("LockNotBeforeTry") // the callers begin the try
+    /** Spins briefly first. Steps are short, so the lock is usually free again before a thread could be parked. */
+    @SuppressWarnings("LockNotBeforeTry") // the try block is in the callers
     private void enter() {
         if (!lock.tryLock() && !BriefSpin.until(tryToEnter)) {
             lock.lock();
         }
     }
 
-    /** The first effect for this thread, which then does all others; null if there is none, or another thread does them. */
+    /**
+     * Returns the first effect, after which this thread must run all remaining effects. Returns null if there is none
+     * or another thread is running them.
+     */
     private @Nullable Effect claim(Entry entry) {
         if (entry.draining) {
             return null;

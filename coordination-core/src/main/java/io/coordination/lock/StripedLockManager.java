@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The lock manager. Passes each call to the {@link ResourceLock} of the resource, under the lock of its {@link Stripe}. */
+/**
+ * The default lock manager. It delegates each call to the resource's {@link ResourceLock}, under the lock of its
+ * {@link Stripe}.
+ */
 final class StripedLockManager implements DistributedLockManager {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
@@ -140,7 +143,7 @@ final class StripedLockManager implements DistributedLockManager {
         return takeAsync(resource, options, LeaseHandle::storeHold);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the outcome of each stage that is added here goes to the result
+    @SuppressWarnings("FutureReturnValueIgnored") // the outcome of each stage added here is propagated to the result
     private CompletableFuture<Lease> takeAsync(Resource resource, LockOptions options, Consumer<LeaseHandle> onReady) {
         Waiter waiter = begin(resource, options);
         CompletableFuture<Lease> result = new CompletableFuture<>();
@@ -167,13 +170,13 @@ final class StripedLockManager implements DistributedLockManager {
         try {
             return decorator.apply(callback);
         } catch (RuntimeException failed) {
-            log.warn("A decorator of callbacks failed, and the callback runs without it: {}", failed.toString());
+            log.warn("A callback decorator failed, so the callback runs undecorated: {}", failed.toString());
             return callback;
         }
     }
 
     @Override
-    @SuppressWarnings("try") // the frame is there to be closed
+    @SuppressWarnings("try") // the frame variable exists only to be closed
     public <T extends @Nullable Object, X extends Exception> T call(
             Resource resource, LockOptions options, LockedBody<T, X> body) throws InterruptedException, X {
         Lease lease = acquire(resource, options);
@@ -286,7 +289,7 @@ final class StripedLockManager implements DistributedLockManager {
 
     // ---- waiting
 
-    @SuppressWarnings("try") // the registration is only closed
+    @SuppressWarnings("try") // the registration variable exists only to be closed
     private Outcome await(Waiter waiter) throws InterruptedException {
         waiter.thread = RunningBody.thread();
         try {
@@ -306,7 +309,7 @@ final class StripedLockManager implements DistributedLockManager {
             giveUp(waiter);
             throw interrupted;
         } catch (ExecutionException impossible) {
-            throw new IllegalStateException("a wait ends with an outcome", impossible);
+            throw new IllegalStateException("A wait must not complete exceptionally", impossible);
         }
     }
 
@@ -334,7 +337,7 @@ final class StripedLockManager implements DistributedLockManager {
 
     private Waiter want(ResourceLock lock, LockOptions options, Moment now) {
         if (census.isShuttingDown()) {
-            // Admitted just before; the sweep over the stripes may have passed here already.
+            // The caller was admitted just before shutdown, which may already have processed this stripe.
             lock.shutDown(now);
         }
         return lock.want(options, holder(), now);
@@ -393,7 +396,7 @@ final class StripedLockManager implements DistributedLockManager {
     }
 
     private Stripe stripe(Resource resource) {
-        // Not by the low bits, which the map of a stripe needs to tell its resources apart
+        // Avoid the low bits, which the stripe's hash map needs to distribute its resources
         return stripes[(resource.hashCode() * 0x9E3779B9 >>> 16) & STRIPES - 1];
     }
 }

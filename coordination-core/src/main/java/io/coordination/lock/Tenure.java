@@ -4,13 +4,16 @@ import io.coordination.time.Moment;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The time for which this process has the store's grant: one ticket, one token base, and the turns of one or more waiters. */
+/**
+ * The period during which this process holds a grant from the store. It has one ticket and one token base, and serves
+ * one or more waiters in turn.
+ */
 final class Tenure {
 
-    /** So many hand-overs happen inside the process when another process may wait. */
+    /** The maximum number of in-process handovers while another process may be waiting. */
     static final int HAND_OVERS_BEFORE_OTHERS = 8;
 
-    /** Hand-overs inside the process end after this time when another process may wait. */
+    /** In-process handovers stop after this time if another process may be waiting. */
     private static final long TIME_BEFORE_OTHERS = Duration.ofMillis(20).toNanos();
 
     private static final long LARGEST_MARGIN = Duration.ofMillis(50).toNanos();
@@ -40,7 +43,7 @@ final class Tenure {
         return begun;
     }
 
-    /** Whether the lease is over for its holder, by the faster of its two clocks. */
+    /** Whether the lease has expired for its holder, according to the faster of its two clocks. */
     boolean isOver(Moment now) {
         return now.nanosSince(countsFrom) >= authority();
     }
@@ -49,7 +52,7 @@ final class Tenure {
         return countsFrom.nanos() + authority();
     }
 
-    /** The store keeps the lease at least until then. */
+    /** Returns the time until which the store keeps the lease, at a minimum. */
     long endInStore() {
         return countsFrom.nanos() + lease.toNanos();
     }
@@ -67,8 +70,9 @@ final class Tenure {
     }
 
     /**
-     * Whether the next waiter may have the tenure without asking the store: it must want the same lease, get most of it, and
-     * find a token left; and other processes must get their turn.
+     * Whether the next waiter may take over the tenure without contacting the store. The waiter must request the same
+     * lease duration, most of the lease must remain, a token must be available, and it must not be time to yield to
+     * other processes.
      */
     boolean mayHandOverTo(Waiter next, Moment now) {
         return handOvers + 1 < FencingToken.BLOCK
@@ -85,7 +89,7 @@ final class Tenure {
         }
     }
 
-    /** The holder may rely on the lease less a margin, which covers the time between a look at the clock and the next act. */
+    /** The holder may rely on the lease minus a margin, which covers the time between reading the clock and acting. */
     private long authority() {
         return lease.toNanos() - Math.min(LARGEST_MARGIN, lease.toNanos() / 10);
     }
@@ -100,7 +104,10 @@ final class Tenure {
         return renewalDue;
     }
 
-    /** Returns whether the renewal before had no answer. If this one has none either, another follows well within the lease. */
+    /**
+     * Records that a renewal is being sent, and returns whether the previous renewal went unanswered. If this one is
+     * also unanswered, another follows well within the lease.
+     */
     boolean renewalLeaves(Moment now) {
         boolean unanswered = renewalUnanswered;
         renewalUnanswered = true;
@@ -127,7 +134,7 @@ final class Tenure {
     }
 
     private void scheduleRenewal() {
-        // Spread by up to a tenth, so that the leases of a burst are not renewed in a burst.
+        // Add up to a tenth of jitter, so that leases acquired in a burst are not all renewed at the same time.
         long spread = Math.floorMod(ticket.micros() * 0x9E3779B97F4A7C15L, lease.toNanos() / 30 + 1);
         renewalDue = countsFrom.nanos() + lease.toNanos() / 3 - spread;
     }

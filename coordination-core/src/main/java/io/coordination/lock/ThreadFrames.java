@@ -13,7 +13,7 @@ final class ThreadFrames {
 
     private final ThreadLocal<Open> open = ThreadLocal.withInitial(Open::new);
 
-    /** A transaction may keep thousands of frames, and closes the outermost first: no step looks at all of them. */
+    /** A transaction may keep thousands of frames and close the outermost first, so no operation scans all frames. */
     private static final class Open {
         @Nullable
         Frame innermost;
@@ -21,7 +21,10 @@ final class ThreadFrames {
         /** The innermost frame of each resource. */
         final Map<Resource, Frame> byResource = new HashMap<>(2);
 
-        /** The handles that the thread has blocked for, and how many of them any thread has closed. */
+        /**
+         * The number of handles that this thread acquired by blocking, and how many of them have been closed by any
+         * thread.
+         */
         int handles;
 
         final AtomicInteger closedHandles = new AtomicInteger();
@@ -45,27 +48,29 @@ final class ThreadFrames {
         return frame == null ? null : frame.current;
     }
 
-    /** Lets a group be the current lease while the frame of its last lease is the innermost one. */
+    /** Makes a group the current lease while the frame of its last lease is the innermost frame. */
     static void setCurrent(LeaseFrame frame, Lease group) {
         if (frame instanceof Frame own) {
             own.current = group;
         }
     }
 
-    /** Counts a handle that the calling thread has acquired. Returns the counter to raise when it is closed. */
+    /**
+     * Counts a handle that the calling thread has acquired. Returns the counter to increment when the handle is closed.
+     */
     AtomicInteger countHandle() {
         Open frames = open.get();
         frames.handles++;
         return frames.closedHandles;
     }
 
-    /** False if the calling thread holds no lease, and so cannot be in a deadlock. */
+    /** Returns false if the calling thread holds no lease and therefore cannot be part of a deadlock. */
     boolean mayHoldLease() {
         Open frames = open.get();
         return frames.innermost != null || frames.handles != frames.closedHandles.get();
     }
 
-    /** Shows the frames of the calling thread to the search for deadlocks. Each frame is published once. */
+    /** Publishes the calling thread's frames for deadlock detection. Each frame is published once. */
     void publish() {
         for (Frame frame = open.get().innermost; frame != null && !frame.isPublished; frame = frame.outer) {
             frame.isPublished = true;
@@ -81,7 +86,10 @@ final class ThreadFrames {
         }
     }
 
-    /** Another handle on the lease that an open frame of this thread has on the resource; null if there is none. */
+    /**
+     * Returns a new handle to the lease that an open frame of this thread holds on the resource, or null if there is
+     * none.
+     */
     @Nullable
     Lease reenter(Resource resource) {
         Objects.requireNonNull(resource, "resource");
@@ -153,8 +161,7 @@ final class ThreadFrames {
         @Override
         public void close() {
             if (!body.isOnCallingThread()) {
-                throw new IllegalStateException("A frame is closed on the thread that entered it. The lease itself may"
-                        + " be passed to another thread and entered there.");
+                throw new IllegalStateException("A frame must be closed on the thread that entered it." + " The lease itself may be passed to another thread and entered there.");
             }
             if (isClosed) {
                 return;

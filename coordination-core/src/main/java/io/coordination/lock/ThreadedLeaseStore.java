@@ -16,25 +16,30 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls a blocking store on a few threads of its own, and answers in time in any case. If the store has {@link LeaseBatches}, requests that arrive
- * during a call go out together in the next one. Acquisitions and releases of one resource keep their order. If too many of them wait, further ones are
- * answered as unknown at once.
+ * Calls a blocking store on a small dedicated thread pool, and always responds within the timeout. If the store
+ * supports {@link LeaseBatches}, requests that arrive during a call are sent together in the next call. Acquisitions
+ * and releases of one resource keep their order. If too many are waiting, further requests immediately get an unknown
+ * response.
  *
- * <p>Renewals never wait for other calls. While they are behind, no lock is granted.
+ * <p>Renewals never wait for other calls. While they are behind schedule, no lock is granted.
  *
- * <p>A grant or a renewal that succeeds after an unknown answer is told as well: only the manager knows whether it still counts.
+ * <p>A grant or renewal that succeeds after an unknown response is still reported, because only the manager knows
+ * whether it is still valid.
  */
 public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
 
     private static final int SINGLE_CALLS_AT_ONCE = 4;
 
-    /** Each needs a connection. */
+    /** Each blocking batch needs its own connection. */
     private static final int BLOCKING_BATCHES_AT_ONCE = 2;
 
-    /** They share a connection. With fewer, the server, the network and this process wait for each other; with more, batches get too small. */
+    /**
+     * Asynchronous batches share a connection. With fewer, the server, the network and this process wait for each
+     * other; with more, the batches get too small.
+     */
     private static final int ASYNCHRONOUS_BATCHES_AT_ONCE = 12;
 
-    /** Twice the default limit of resources: each may have a release and an acquisition. */
+    /** Twice the default resource limit, because each resource may have both a release and an acquisition pending. */
     private static final int MAXIMUM_WAITING = 200_000;
 
     private final BlockingLeaseStore store;
@@ -45,10 +50,13 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
 
     private volatile @Nullable Throwable problem;
 
-    /** The latest exception of the store itself: a call often runs out of time before the store says why. */
+    /** The latest exception thrown by the store itself. A call often times out before the store reports the cause. */
     private volatile @Nullable Throwable lastFailure;
 
-    /** Answers a call as unknown after {@code patience}. Scheduler and time source have the same clock. */
+    /**
+     * Creates a store that reports the outcome of a call as unknown after {@code timeout}. The scheduler and the time
+     * source must use the same clock.
+     */
     public ThreadedLeaseStore(
             BlockingLeaseStore store, String name, Duration patience, TimeSource time, Scheduler scheduler) {
         this.store = store;
@@ -104,10 +112,10 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
         if (ofStore != null || lastFailure != null || !dispatcher.renewalsAreBehind()) {
             return ofStore;
         }
-        return "The store does not keep up with the renewals of the held leases, which go first. Check the store, hold fewer leases, or make them longer.";
+        return "The store does not keep up with the renewals of the held leases, which take priority." + " Check the store, hold fewer leases, or make them longer.";
     }
 
-    /** {@return what went wrong with the latest call; null if it was answered} */
+    /** {@return the failure of the latest call, or null if the store responded} */
     public @Nullable Throwable problem() {
         return problem;
     }
@@ -117,7 +125,10 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
         return dispatcher.counts();
     }
 
-    /** Returns what endangers leases although the store answers, with the remedy; null if nothing is known. Blocks until the store has answered. */
+    /**
+     * Returns a description of a risk to leases in a store that is responding, with its remedy, or null if none is
+     * known. Blocks until the store responds.
+     */
     public @Nullable String warning() {
         if (problem != null) {
             return null;
@@ -138,7 +149,7 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
         return null;
     }
 
-    /** Takes no more calls. Waits until the earlier ones are answered, but for a second at most. */
+    /** Stops accepting calls, and waits up to one second for pending calls to complete. */
     @Override
     public void close() {
         dispatcher.close();
@@ -149,9 +160,7 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
     private TimeoutException noteTimeout() {
         String bottleneck = bottleneck();
         Throwable before = lastFailure;
-        TimeoutException late = new TimeoutException("no answer within " + timeout.toMillis() + " ms"
-                + (before == null ? "" : "; a call before has failed: " + before)
-                + (bottleneck == null ? "" : ". " + bottleneck));
+        TimeoutException late = new TimeoutException("no answer within " + timeout.toMillis() + " ms" + (before == null ? "" : "; an earlier call failed: " + before) + (bottleneck == null ? "" : ". " + bottleneck));
         problem = late;
         return late;
     }

@@ -4,8 +4,8 @@ import io.coordination.ProcessId;
 import java.util.Comparator;
 
 /**
- * The place of an acquisition in the queue for a resource. The earlier timestamp goes first, then the lower process id. A process never uses a
- * timestamp of its hybrid clock twice, so a ticket names one acquisition for ever.
+ * The position of an acquisition in the queue for a resource. Tickets are ordered by timestamp, then by process id. A
+ * process never reuses a timestamp of its hybrid clock, so a ticket permanently identifies one acquisition.
  */
 public record Ticket(long micros, ProcessId owner) implements Comparable<Ticket> {
 

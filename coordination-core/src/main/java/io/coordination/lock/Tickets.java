@@ -4,7 +4,7 @@ import io.coordination.ProcessId;
 import io.coordination.time.HybridClock;
 import io.coordination.time.Moment;
 
-/** Draws the tickets of one process: each later than all before it. */
+/** Issues the tickets of one process in strictly increasing order. */
 record Tickets(ProcessId process, HybridClock clock) {
 
     Ticket next(Moment now) {

@@ -4,12 +4,15 @@ import io.coordination.time.Moment;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** One acquisition, and the future of its outcome. The ticket and {@code told} belong to the {@link ResourceLock} that made it. */
+/**
+ * One acquisition and the future of its outcome. The ticket and {@code isReported} are owned by the
+ * {@link ResourceLock} that created the waiter.
+ */
 class Waiter extends CompletableFuture<Outcome> {
 
     final Resource resource;
 
-    /** The lock that the caller has named. It differs from the resource if the caller was given a permit. */
+    /** The lock that the caller requested. It differs from the resource if the caller was granted a permit. */
     final Resource requested;
 
     final LockOptions options;
@@ -18,13 +21,16 @@ class Waiter extends CompletableFuture<Outcome> {
 
     Ticket ticket;
 
-    /** Whether it came as the first waiter behind a holder in this process. */
+    /** Whether this waiter arrived as the first in line behind a holder in this process. */
     boolean isNextToHolder;
 
-    /** Whether observers know that it waits. */
+    /** Whether observers have been notified that this waiter is waiting. */
     boolean told;
 
-    /** The thread that blocks for it; null if none does. Others read it only to show it, and may see it late. */
+    /**
+     * The thread blocked on this waiter, or null if there is none. Other threads read it only for display and may see a
+     * stale value.
+     */
     @Nullable
     Thread thread;
 
@@ -32,7 +38,7 @@ class Waiter extends CompletableFuture<Outcome> {
         this(resource, resource, options, holder, ticket, since);
     }
 
-    /** A caller as the holder of one permit. */
+    /** Creates a waiter that represents the caller as the holder of one permit. */
     Waiter(Waiter caller, Resource permit) {
         this(permit, caller.resource, caller.options, caller.holder, caller.ticket, caller.since);
         this.told = caller.told;
@@ -49,12 +55,15 @@ class Waiter extends CompletableFuture<Outcome> {
         this.since = since;
     }
 
-    /** Zero wait: the answer to one attempt decides. */
+    /** Whether the wait time is zero, so that a single attempt decides the outcome. */
     boolean triesOnce() {
         return options.waitNanos() == 0;
     }
 
-    /** A waiter that tries once has no deadline of its own: it ends when the store has not answered for the length of a lease. */
+    /**
+     * A waiter that tries once has no deadline of its own. It times out if the store does not respond within one lease
+     * duration.
+     */
     long waitEnds() {
         return since.nanos() + (triesOnce() ? options.lease().toNanos() : options.waitNanos());
     }

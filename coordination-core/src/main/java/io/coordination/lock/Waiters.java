@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Queue;
 import java.util.function.Predicate;
 
-/** The local waiters for one resource, in the order in which they came. */
+/** The local waiters for one resource, in arrival order. */
 final class Waiters {
 
     final ArrayDeque<Waiter> queue = new ArrayDeque<>(2);
 
-    /** No wait ends before this time, so a step need not look at all waiters. */
+    /** No waiter times out before this time, so a step need not scan all waiters. */
     private long earliestEnd = Long.MAX_VALUE;
 
     void add(Waiter waiter) {
@@ -21,7 +21,7 @@ final class Waiters {
         queue.add(waiter);
     }
 
-    /** Reports once that a waiter waits. */
+    /** Reports that a waiter is waiting, at most once per waiter. */
     static void tell(Waiter waiter, Queue<Effect> effects) {
         if (!waiter.told) {
             waiter.told = true;

@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
-/** The renewals that are not sent yet: one for each lease, and first the one whose lease ends first. */
+/** The renewals that have not been sent yet. There is one per lease, ordered by lease expiry. */
 final class WaitingRenewals {
 
     private record Key(Resource resource, Ticket ticket, Duration lease) {}
 
-    /** @param leaseEnds an estimate, as a lease is renewed after a third of its length */
+    /** @param leaseEnds an estimate, based on a lease being renewed after a third of its duration */
     private record Place(StoreCall call, long leaseEnds) {}
 
     private final Map<Key, StoreCall> byLease = new HashMap<>();
@@ -29,7 +29,7 @@ final class WaitingRenewals {
         }
     }
 
-    /** Removes and returns the renewal that waits for the same lease as one that was sent; null if there is none. */
+    /** Removes and returns the pending renewal for the same lease as a sent renewal, or null if there is none. */
     @Nullable
     StoreCall removeRepetition(StoreCall sent) {
         return byLease.remove(key(sent));
@@ -45,7 +45,7 @@ final class WaitingRenewals {
         return taken;
     }
 
-    /** Whether the first one has waited for a twelfth of its lease, after which its holder asks again. */
+    /** Whether the first renewal has waited for a twelfth of its lease, after which its holder retries. */
     boolean areBehind(long now) {
         StoreCall first = first();
         return first != null && now - first.queuedAt >= leaseNanos(first) / 12;

@@ -3,10 +3,10 @@ package io.coordination.lock;
 import java.util.function.Consumer;
 
 /**
- * Hints that a resource may be free, or, for its holder, that others want it. They decide nothing: a lost hint only delays waiters, and a false one
- * costs an attempt.
+ * Hints that a resource may be free or, for its holder, that other processes are waiting for it. Correctness does not
+ * depend on them: a lost hint only delays waiters, and a false hint costs one attempt.
  *
- * <p>Threads: listeners are called from any thread, and do not block. Hints may be lost, late, doubled or reordered.
+ * <p>Listeners may be called on any thread and must not block. Hints may be lost, delayed, duplicated or reordered.
  */
 public interface WakeUps {
 

@@ -3,7 +3,10 @@ package io.coordination.lock;
 import io.coordination.time.TimeSource;
 import java.util.concurrent.TimeUnit;
 
-/** Allows ten warnings in ten seconds. A stack trace for each of many leases would keep their renewals waiting. Safe for any thread. */
+/**
+ * Allows at most ten warnings per ten seconds, because logging a stack trace for each of many leases would delay their
+ * renewals. Thread-safe.
+ */
 final class WarningLimit {
 
     private static final int WARNINGS = 10;

@@ -4,7 +4,10 @@ import io.coordination.time.TimeSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Calls the {@link LockedWorkListener}s of a manager, unless they have run on the calling thread since a lease was granted. */
+/**
+ * Calls a manager's {@link LockedWorkListener}s, unless they have already run on the calling thread since the lease was
+ * granted.
+ */
 final class WorkListeners {
 
     private final List<LockedWorkListener> listeners;
@@ -14,7 +17,7 @@ final class WorkListeners {
     private static final class LastCall {
         long began = Long.MIN_VALUE;
 
-        /** Tells a repeated call from a new grant if the clock has not moved. */
+        /** Distinguishes a repeated call from a new grant if the clock has not advanced. */
         @Nullable
         FencingToken token;
     }
