@@ -98,11 +98,11 @@ final class GroupView {
      * that is still alive.
      */
     boolean hear(ProcessId leads, long leaderTerm, long at, long now) {
-        if (its < term || its == term && (leader == null || at <= Math.max(heardAt, lostAt))) {
+        if (leaderTerm < term || leaderTerm == term && (leader == null || at <= Math.max(heardAt, lostAt))) {
             return false;
         }
         leader = leads;
-        term = its;
+        term = leaderTerm;
         heardAt = at;
         show(now);
         return leader() != null;
@@ -111,7 +111,7 @@ final class GroupView {
     /** Records that this process is the leader until {@link #ended} is called. */
     void lead(long leaderTerm, long now) {
         leader = self;
-        term = its;
+        term = leaderTerm;
         heardAt = now;
         beatAt = now;
         show(now);
@@ -119,8 +119,8 @@ final class GroupView {
 
     /** Records that the given term and all earlier terms have ended. */
     void ended(long leaderTerm, long now) {
-        if (its >= term) {
-            term = its;
+        if (leaderTerm >= term) {
+            term = leaderTerm;
             leader = null;
         }
         show(now);
