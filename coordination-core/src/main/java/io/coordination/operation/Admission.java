@@ -2,18 +2,21 @@ package io.coordination.operation;
 
 import java.util.List;
 
-/** The answer to a submission. */
+/** The result of a submission. */
 sealed interface Admission {
 
-    /** The operations are queued, or the nested one has begun or was skipped. */
+    /** The operations were queued, or the nested operation was started or skipped. */
     record Entered() implements Admission {}
 
-    /** No operation is submitted, as an operation with the id of {@code other} joins that one. */
+    /** No operation was submitted, because an operation with the same id as {@code other} joins it instead. */
     record Joined(OperationHandle<?> other) implements Admission {}
 
-    /** A nested operation cannot begin before this wait has ended. */
+    /** A nested operation cannot start until this wait has ended. */
     record Blocked(Wait by) implements Admission {}
 
-    /** Nothing has changed. The path has the ids along a cycle, or the two ids of an unknown dependency. */
+    /**
+     * The submission was refused and nothing changed. The path contains the ids along a cycle, or the two ids of an
+     * unknown dependency.
+     */
     record Refused(Turn turn, OperationRejectedException.Reason reason, List<String> path) implements Admission {}
 }

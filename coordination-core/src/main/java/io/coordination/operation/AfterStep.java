@@ -14,18 +14,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The effects of one step: collected under the lock of the executor, done after it. Code of users runs on other
- * threads, so nothing here waits for it.
+ * The effects of one step, which are collected under the executor's lock and applied after it is released. User code
+ * runs on other threads, so nothing here waits for it.
  */
 final class AfterStep implements Effects {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
 
     /**
-     * The parts of the executor that effects reach.
+     * The parts of the executor on which effects act.
      *
-     * @param workers has a worker run an operation whose turn has come
-     * @param moved wakes the threads that wait under the lock
+     * @param workers runs an operation on a worker once its turn has come
+     * @param signalProgress wakes the threads that are waiting on the lock
      */
     record Targets(
             Lifecycle lifecycle,
@@ -40,10 +40,10 @@ final class AfterStep implements Effects {
 
     private @Nullable List<Runnable> effects;
     private @Nullable List<Runnable> callbacks;
-    /** Operations that workers have to run. */
+    /** The operations to be run by workers. */
     private @Nullable List<OperationCall<?>> begun;
 
-    /** @param isOnTimer whether it is run on the thread of the timer */
+    /** @param isOnTimer whether the step runs on the timer thread */
     AfterStep(Targets targets, boolean isOnTimer) {
         this.targets = targets;
         this.isOnTimer = isOnTimer;
@@ -53,7 +53,7 @@ final class AfterStep implements Effects {
     public void begun(Turn turn, Moment now) {
         Duration waited = OperationReports.waited(turn, now);
         targets.observers.add(observer -> observer.started(turn.id, turn.operation.name(), turn.priority, waited));
-        log.debug("{} begins, having waited {}", turn, waited);
+        log.debug("{} is starting after waiting {}", turn, waited);
         OperationCall<?> call = (OperationCall<?>) turn;
         call.signalTurn();
         if (turn.hasSlot && !turn.boundToThread) {
@@ -68,7 +68,10 @@ final class AfterStep implements Effects {
         targets.moved.run();
     }
 
-    /** Completes the stages of a future: here if it has none; else elsewhere, as they may hold up this thread. */
+    /**
+     * Completes a future on this thread if it has no dependent stages, and otherwise on the callback executor, because
+     * the stages may block.
+     */
     private void passOn(@Nullable ResultFuture<?> future) {
         if (future == null) {
             return;
@@ -96,7 +99,7 @@ final class AfterStep implements Effects {
         try {
             action.run();
         } catch (RuntimeException | Error failed) {
-            log.warn("An action that {} gave to onCancel failed", turn, failed);
+            log.warn("An onCancel action of {} failed", turn, failed);
         }
     }
 
@@ -119,15 +122,14 @@ final class AfterStep implements Effects {
         RunningBody inside = rollback == null ? call.inside : call.undoing;
         Throwable stack = inside == null ? null : inside.stack();
         log.warn(
-                "{} {} ({}) still runs although it was cancelled {} ago; {}. Its turn is held as onAbandoned={} says. Make it"
-                        + " heed {}.",
+                "{} {} ({}) is still running although it was cancelled {} ago; {}." + " Its turn is handled according to onAbandoned={}. Make it respond to {}.",
                 rollback == null ? "The operation" : "The rollback of",
                 turn.id,
                 call.name(),
                 turn.options.cancelGrace(),
                 stack == null
-                        ? "its method has returned, but the stage that it returned is not complete, or something that it started is not over"
-                        : "it is inside on the thread " + call.thread,
+                        ? "its method has returned, but the returned stage has not completed, or work" + " that it started has not finished"
+                        : "it is running on the thread " + call.thread,
                 turn.options.onAbandoned(),
                 rollback == null ? "interrupts, or OperationContext.onCancel" : "interrupts",
                 stack);
@@ -140,7 +142,7 @@ final class AfterStep implements Effects {
 
     @Override
     public void awaitsTransaction(Turn turn) {
-        log.debug("{} waits for the transaction of its caller", turn);
+        log.debug("{} is waiting for the transaction of its caller", turn);
         if (turn.caller != null) {
             turn.caller.awaits(turn);
         }
@@ -149,11 +151,11 @@ final class AfterStep implements Effects {
 
     @Override
     public void settled(Turn turn, OperationReport report) {
-        log.debug(turn.run == null ? "{} ended as {} before its turn came" : "{} is over: {}", turn, report.outcome());
+        log.debug(turn.run == null ? "{} ended as {} before its turn came" : "{} has finished: {}", turn, report.outcome());
         OperationCall<?> call = (OperationCall<?>) turn;
         Object result = turn.run == null ? null : turn.run.result;
-        // The caller is told again: the thread that was to tell it first may not have done so, and a result comes
-        // before the end.
+        // Notify the caller again: the thread responsible may not have done so yet, and the result must complete before
+        // the report
         effects = Turn.with(effects, () -> {
             passOn(call.tell(report.outcome(), result, report.failure()));
             passOn(call.complete(report));
@@ -171,7 +173,7 @@ final class AfterStep implements Effects {
         try {
             call.surrounding.ended(report);
         } catch (RuntimeException | Error failed) {
-            log.error("The surrounding of {} failed when the operation was over", call, failed);
+            log.error("The surrounding of {} failed after the operation had finished", call, failed);
         }
     }
 
@@ -181,7 +183,7 @@ final class AfterStep implements Effects {
                 .map(turn -> ((OperationCall<?>) turn).status(now))
                 .toList();
         log.warn(
-                "Nothing has moved in {} for {} although {} operations are queued. Running: {}",
+                "No progress in {} for {} although {} operations are queued. Running: {}",
                 targets.lifecycle.turns.book.rules.executor(),
                 since,
                 targets.lifecycle.turns.book.queued,
@@ -193,10 +195,7 @@ final class AfterStep implements Effects {
     public void shortOfSlots() {
         TurnRules rules = targets.lifecycle.turns.book.rules;
         log.warn(
-                "An operation has waited {} s or more only for a slot: the executor \"{}\" runs {} at a time, even if their keys"
-                        + " differ. If operations may run side by side, raise coordination.operations.concurrency, or"
-                        + " OperationExecutorBuilder.concurrency for an executor of your own. One slot of several is reserved for"
-                        + " critical operations. This is logged once.",
+                "An operation has waited {} s or more only for a slot: the executor \"{}\" runs {} at" + " a time, even if their keys differ. If operations may run concurrently, raise" + " coordination.operations.concurrency, or OperationExecutorBuilder.concurrency for a" + " custom executor. If there are several slots, one is reserved for critical" + " operations. This warning is logged only once.",
                 SlotShortage.THRESHOLD.toSeconds(),
                 rules.executor(),
                 rules.slotsForAll());
@@ -211,7 +210,10 @@ final class AfterStep implements Effects {
         callbacks = Turn.with(callbacks, () -> ended.complete(null));
     }
 
-    /** Runs the effects. All callers are told before the first callback runs, which may ask for any of them. */
+    /**
+     * Applies the effects. All callers are notified before the first callback runs, because a callback may wait for any
+     * of their results.
+     */
     void run() {
         if (effects != null) {
             effects.forEach(Runnable::run);
@@ -225,7 +227,10 @@ final class AfterStep implements Effects {
         targets.observers.tell();
     }
 
-    /** As {@link #run}, but leaves one operation whose turn has come to the calling thread, a worker; null if there is none. */
+    /**
+     * Like {@link #run}, but returns one started operation for the calling worker thread to run itself, or null if
+     * there is none.
+     */
     @Nullable
     OperationCall<?> runAndTakeOne() {
         OperationCall<?> mine = begun == null ? null : begun.remove(0);

@@ -3,13 +3,13 @@ package io.coordination.operation;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** The work of an operation, done when the stage that it returns completes. */
+/** The work of an operation, which is finished when the returned stage completes. */
 @FunctionalInterface
 public interface AsyncOperationBody<T extends @Nullable Object> {
 
     /**
-     * Begins the work without waiting for its end. The turn is held until the stage completes; {@link
-     * OperationContext#onCancel} says when it should end early. The stage must not be null.
+     * Starts the work without waiting for it to finish. The turn is held until the stage completes, and
+     * {@link OperationContext#onCancel} signals when the work should end early. Must not return null.
      */
     CompletionStage<T> start(OperationContext context) throws Exception;
 }

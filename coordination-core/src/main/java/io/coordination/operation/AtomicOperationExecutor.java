@@ -6,8 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs operations in turns: one at a time, or as many at a time as it is built for and one at a time for each key. The most
- * urgent comes first, those of one priority in the order in which they were given.
+ * Runs operations in turns, either one at a time or up to the configured concurrency, but never two with the same key
+ * at the same time. Operations run in order of priority, and in submission order within one priority.
  *
  * <pre>{@code
  * try (var operations = AtomicOperationExecutor.create()) {
@@ -16,9 +16,10 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Threads: every method may be called from any thread, virtual ones included. Within an operation of the same executor,
- * {@link #execute} and {@link #start} run within its turn, as {@link OperationContext#execute} does; {@link #submit} gives an
- * operation that has a turn of its own. An operation lives in memory and dies with the process.
+ * <p>All methods may be called from any thread, including virtual threads. When called from an operation of the same
+ * executor, {@link #execute} and {@link #start} run within that operation's turn, like
+ * {@link OperationContext#execute}, whereas {@link #submit} queues an operation with its own turn. Operations are kept
+ * in memory and are lost when the process exits.
  */
 public interface AtomicOperationExecutor extends AutoCloseable {
 
@@ -28,76 +29,86 @@ public interface AtomicOperationExecutor extends AutoCloseable {
     }
 
     /**
-     * Waits for the turn, runs the body on the calling thread, and returns its result. So a body that ignores its
-     * time-out delays the caller.
+     * Waits for the turn, runs the body on the calling thread, and returns its result. A body that ignores its timeout
+     * therefore delays the caller.
      *
-     * @throws OperationRejectedException if it is not taken
+     * @throws OperationRejectedException if the operation is rejected
      * @throws OperationTimeoutException if its turn did not come in time, or its body took too long
-     * @throws OperationFailedException around a checked exception of the body; all others come as they are
-     * @throws InterruptedException if the calling thread was interrupted before the turn came; the body never ran
+     * @throws OperationFailedException wrapping a checked exception of the body; unchecked exceptions are thrown as
+     *     they are
+     * @throws InterruptedException if the calling thread was interrupted before the turn came, in which case the body
+     *     did not run
      */
     <T extends @Nullable Object> T execute(Operation<T> operation) throws InterruptedException;
 
     /**
-     * Waits for the turn and runs the body on the calling thread: to its end, or if it is asynchronous until it has
-     * returned its stage. The handle tells the result.
+     * Waits for the turn and runs the body on the calling thread, either to completion or, if it is asynchronous, until
+     * it returns its stage. The result is available from the handle.
      *
-     * @throws OperationRejectedException if it is not taken
-     * @throws InterruptedException if the calling thread was interrupted before the turn came; the body never ran
+     * @throws OperationRejectedException if the operation is rejected
+     * @throws InterruptedException if the calling thread was interrupted before the turn came, in which case the body
+     *     did not run
      */
     <T extends @Nullable Object> OperationHandle<T> start(Operation<T> operation) throws InterruptedException;
 
     /**
-     * Queues an operation and returns at once. Its body runs on a thread of the executor.
+     * Queues an operation and returns immediately. Its body runs on a thread of the executor.
      *
-     * @throws OperationRejectedException if it is not taken
+     * @throws OperationRejectedException if the operation is rejected
      */
     <T extends @Nullable Object> OperationHandle<T> submit(Operation<T> operation);
 
     /**
-     * Queues all of these or none. They may depend on each other, in any order.
+     * Queues either all of the given operations or none. They may depend on each other, in any order.
      *
      * @return their handles, in the same order
-     * @throws OperationRejectedException if one is not taken
+     * @throws OperationRejectedException if any operation is rejected
      */
     List<OperationHandle<?>> submitAll(List<? extends Operation<?>> operations);
 
-    /** {@return the operation whose body or rollback the calling thread runs, the innermost one} */
+    /** {@return the innermost operation whose body or rollback is running on the calling thread} */
     Optional<OperationContext> current();
 
-    /** {@return the operation of this id, as it was given or as its handle says, if it is not over} */
+    /** {@return the unfinished operation with the given id, whether that id was assigned or generated} */
     Optional<OperationHandle<?>> find(String id);
 
-    /** {@return the operations that are not over, and have a turn or wait for one: running ones first, then in the order in which they would run} */
+    /**
+     * {@return the unfinished operations that have a turn or are waiting for one} Running operations come first,
+     * followed by the others in the order in which they would run.
+     */
     List<OperationStatus> operations();
 
-    /** {@return the numbers of operations by state} */
+    /** {@return the number of operations in each state} */
     OperationCounts counts();
 
-    /** Cancels all whose turn has not come, and tells their callers the reason. Returns how many these were. */
+    /**
+     * Cancels all operations whose turn has not come, and reports the reason to their callers. Returns the number of
+     * cancelled operations.
+     */
     int cancelQueued(String reason);
 
-    /** {@return the options of operations that set none} */
+    /** {@return the default options for operations} */
     OperationOptions defaultOptions();
 
     /**
-     * Ends the operations that there are, as {@link #shutDown()} does, and goes on to take new ones. An executor of the
-     * application that has no such method of its own is shut down.
+     * Finishes the current operations like {@link #shutDown()}, but continues to accept new ones. The default
+     * implementation, for custom executors, shuts the executor down.
      *
-     * @return completes when none is left
+     * @return a future that completes when no operation is left
      */
     default CompletableFuture<@Nullable Void> finish() {
         return shutDown();
     }
 
     /**
-     * Takes no more operations and completes when the last one is over: those that run go on, queued ones are cancelled
-     * except critical ones, or run if it was built so. An operation that still runs when the time for this is up is cancelled, and
-     * undone after it has left.
+     * Stops accepting operations, and returns a future that completes when the last one has finished. Running
+     * operations continue. Queued operations are cancelled, unless they are critical or the executor is configured to
+     * run them. An operation that is still running after the shutdown timeout is cancelled, and rolled back after its
+     * body has returned.
      */
     CompletableFuture<@Nullable Void> shutDown();
 
-    /** Shuts down at once: cancels all, and settles what does not leave. Idempotent. */
+    /** Shuts down immediately: cancels all operations, and settles those that do not return. Idempotent. */
     @Override
     void close();
 }

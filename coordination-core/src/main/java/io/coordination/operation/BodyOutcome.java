@@ -1,13 +1,13 @@
 package io.coordination.operation;
 
-/** The outcome of the body of an operation, whatever its caller was told. */
+/** The outcome of an operation's body, regardless of the result reported to its caller. */
 public enum BodyOutcome {
-    /** It was never run. */
+    /** The body never ran. */
     NOT_STARTED,
-    /** It has returned. */
+    /** The body returned normally. */
     SUCCEEDED,
-    /** It has thrown something. */
+    /** The body threw an exception. */
     FAILED,
-    /** It had not left when the executor was closed. */
+    /** The body had not returned when the executor was closed. */
     STILL_RUNNING
 }

@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The lease of an operation: acquired before its body, and kept through its rollback. */
+/** The lease of an operation, which is acquired before its body and held through its rollback. */
 final class CallLease {
 
     private final Operation<?> operation;
@@ -35,7 +35,7 @@ final class CallLease {
         return held;
     }
 
-    /** Acquires it for the body, unless an earlier attempt did. */
+    /** Acquires the lease for the body, unless an earlier attempt already did. */
     Lease forBody(Consumer<LeaseLostException> onLost) throws InterruptedException {
         Lease mine = held;
         if (mine != null) {
@@ -47,14 +47,14 @@ final class CallLease {
         return taken;
     }
 
-    /** The lease that is still held, or a new one in place of one that was lost, or that the body gave back. */
+    /** Returns the lease if it is still held, or acquires a new one if it was lost or released by the body. */
     Lease forRollback() throws InterruptedException {
         Lease mine = held;
         if (mine != null && mine.state() != LeaseState.LOST && mine.state() != LeaseState.RELEASED) {
             return mine;
         }
         if (mine != null) {
-            // Its own minimum hold would keep the rollback out
+            // Otherwise the lease's own minimum hold would block the rollback
             LockSets.closeWithoutHold(mine);
             held = null;
         }
@@ -69,8 +69,7 @@ final class CallLease {
 
     private Lease acquire(LockSet wanted) throws InterruptedException {
         if (manager == null) {
-            throw new IllegalStateException("The operation " + operation.name() + " needs the lock " + lock
-                    + ", but its executor has no lock manager. Give it one with OperationExecutorBuilder.locks.");
+            throw new IllegalStateException("The operation " + operation.name() + " needs the lock " + lock + ", but its executor has no lock manager. Set one with OperationExecutorBuilder.locks.");
         }
         Lease taken = LockSets.acquire(manager, wanted);
         held = taken;
@@ -83,7 +82,7 @@ final class CallLease {
         return mine == null || mine.state() != LeaseState.LOST ? null : exceptionOf(mine);
     }
 
-    /** Releases all before it waits for the first, so that they share a call of the store. */
+    /** Releases all leases before waiting for the first, so that the releases share one store call. */
     static void closeAndWait(List<CallLease> leases) {
         List<Lease> closed =
                 leases.stream().map(CallLease::close).filter(Objects::nonNull).toList();
@@ -94,7 +93,7 @@ final class CallLease {
         }
     }
 
-    /** Returns the lease that was held; null if there was none. */
+    /** Releases and returns the lease that was held, or returns null if there was none. */
     private @Nullable Lease close() {
         Lease mine = held;
         if (mine != null) {
@@ -110,6 +109,6 @@ final class CallLease {
         } catch (LeaseLostException e) {
             return e;
         }
-        throw new IllegalStateException("The lease on " + lost.resource() + " was told to be lost, but is held.");
+        throw new IllegalStateException("The lease on " + lost.resource() + " was reported as lost, but is still held.");
     }
 }

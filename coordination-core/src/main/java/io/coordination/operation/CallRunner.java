@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs operations whose turn has come: does each {@link Step}, and reports to the {@link Lifecycle} how that went. */
+/**
+ * Runs operations whose turn has come. It executes each {@link Step} and reports the result to the {@link Lifecycle}.
+ */
 final class CallRunner {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
@@ -36,12 +38,15 @@ final class CallRunner {
         this.workers = workers;
     }
 
-    /** On the calling thread. Returns when the operation is over or goes on elsewhere; at once if its turn never came. */
+    /**
+     * Runs the operation on the calling thread. Returns when the operation has finished or continues on another thread,
+     * or immediately if its turn never came.
+     */
     void runHere(OperationCall<?> call) {
         new Drive(call, false).run(takeFirst(call));
     }
 
-    /** On a worker. The operation fails if there is none. */
+    /** Runs the operation on a worker. The operation fails if no worker is available. */
     void runOnWorker(OperationCall<?> call) {
         try {
             workers.execute(() -> runAll(call, takeFirst(call)));
@@ -50,8 +55,7 @@ final class CallRunner {
                 call.cancellation = refused;
                 return call.begun().cancel(OperationOutcome.FAILED, refused, now.nanos());
             });
-            // The end of this operation lets the next one begin, which is refused as well. The queue avoids a
-            // recursion.
+            // Ending this operation starts the next one, which is rejected too. The queue avoids recursion.
             refusedByWorkers.add(() -> runHere(call));
             refusedByWorkers.run();
         }
@@ -62,7 +66,7 @@ final class CallRunner {
             workers.execute(() -> runAll(call, step.get()));
         } catch (RuntimeException | Error refused) {
             log.warn(
-                    "The workers of {} take nothing: an operation goes on where it is",
+                    "The workers of {} rejected a task, so an operation continues on the current thread",
                     lifecycle.turns.book.rules.executor(),
                     refused);
             runAll(call, step.get());
@@ -73,7 +77,7 @@ final class CallRunner {
         steps.awaitUninterruptibly(() -> !call.hasNested(other -> !other.awaitsTransaction));
     }
 
-    /** On a worker: this operation, and those whose turn comes after it. */
+    /** Runs the given operation on a worker, followed by the operations whose turn comes after it. */
     private void runAll(OperationCall<?> call, @Nullable Step first) {
         OperationCall<?> next = call;
         Step step = first;
@@ -92,7 +96,10 @@ final class CallRunner {
         return first;
     }
 
-    /** One operation on one thread. Methods return the next step for this thread; null if there is none. */
+    /**
+     * The execution of one operation on one thread. The methods return the next step for this thread, or null if there
+     * is none.
+     */
     private final class Drive {
 
         private final OperationCall<?> call;
@@ -145,7 +152,7 @@ final class CallRunner {
             try {
                 threads.joinTransaction(call, committed -> new Drive(call, false).transactionEnded(committed));
             } catch (RuntimeException | Error failed) {
-                log.error("{} could not take part in the transaction of its caller", call, failed);
+                log.error("{} could not join the transaction of its caller", call, failed);
             }
         }
 
@@ -156,7 +163,10 @@ final class CallRunner {
             run(isBlocked ? elsewhere(following) : unlessCallerIsFree(following));
         }
 
-        /** The second one goes on: this thread after it has added its callback, or the thread that completes the stage. */
+        /**
+         * Waits for the stage without blocking. The operation is continued by whichever comes second: this thread after
+         * registering its callback, or the thread that completes the stage.
+         */
         private @Nullable Step follow(int attempt, CompletionStage<?> stage) {
             AtomicReference<@Nullable Result> end = new AtomicReference<>();
             AtomicBoolean isSecond = new AtomicBoolean();
@@ -173,7 +183,7 @@ final class CallRunner {
             return isSecond.getAndSet(true) ? completed(attempt, Objects.requireNonNull(end.get())) : null;
         }
 
-        /** On the thread that has completed the stage, which must not wait for an interceptor. */
+        /** Called on the thread that completed the stage, which must not be blocked by an interceptor. */
         private void completedLater(int attempt, Result end) {
             if (call.interceptor == null) {
                 Object unused = elsewhere(completed(attempt, end));
@@ -202,7 +212,10 @@ final class CallRunner {
                     lifecycle.bodyLeft(call, attempt, reached, end.value(), end.failure(), now, after)));
         }
 
-        /** A caller that has been told of a cancellation has its thread back: the rest is done elsewhere. */
+        /**
+         * Once the caller has been notified of a cancellation, its thread is released and the remaining steps run on a
+         * worker.
+         */
         private @Nullable Step unlessCallerIsFree(@Nullable Step following) {
             boolean isCallerFree = !isOnWorker && call.outer == null && call.cancellation != null;
             return isCallerFree ? elsewhere(following) : following;
@@ -215,7 +228,7 @@ final class CallRunner {
             return null;
         }
 
-        /** An interrupt from elsewhere is left for the code that comes after the pause. */
+        /** An external interrupt is preserved for the code that runs after the pause. */
         private @Nullable Step pause(Step.Pause pause) {
             AtomicBoolean isOver = new AtomicBoolean();
             Scheduler.Scheduled end = scheduler.at(
@@ -247,7 +260,10 @@ final class CallRunner {
             return report((now, after) -> lifecycle.undone(call, undoes, code.thrown, code.reached, now, after));
         }
 
-        /** Reports to the state machine. If all is done, and no lease or interceptor is left, the turn passes on at once. */
+        /**
+         * Reports an event to the state machine. If the operation is done and has no lease or interceptor, its turn is
+         * passed on immediately.
+         */
         private @Nullable Step report(StepLock.Action<Step> event) {
             boolean hasLeases = call.hasLeases();
             boolean endsAtOnce = !hasLeases && call.interceptor == null;
@@ -266,7 +282,7 @@ final class CallRunner {
             }
             after.run();
             if (hasLeases && following instanceof Step.Nothing && steps.locked(() -> call.report != null)) {
-                // The executor was closed. The lease ends with the body, not before.
+                // The executor was closed. The lease is released when the body ends, not before.
                 giveBackLeases();
             }
             return following;

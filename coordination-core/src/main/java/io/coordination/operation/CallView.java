@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Shows an {@link OperationCall} to its interceptor. */
+/** Exposes an {@link OperationCall} to its interceptor. */
 record CallView(OperationCall<?> call) implements InterceptedCall {
 
     @Override

@@ -7,21 +7,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A thread in whose transactions operations take part. Their keys stay taken until the transactions have ended. Later
- * operations of the thread share these keys; operations of other threads wait for them. Guarded by the lock of the
- * executor.
+ * A thread whose transactions operations participate in. Their keys remain held until the transactions have completed.
+ * Later operations on the same thread share these keys, and operations on other threads wait for them. Guarded by the
+ * executor's lock.
  */
 final class Caller {
 
     int open;
 
-    /** The operation for which the thread has waited last, or within which it has. */
+    /** The operation that the thread most recently waited for or waited within. */
     @Nullable
     Turn awaits;
 
     private final Set<Turn> inside = new HashSet<>();
 
-    /** How many of the other operations have each key. */
+    /** For each key, the number of operations whose body has returned and that still hold the key. */
     private final Map<String, Integer> keys = new HashMap<>();
 
     void enters(Turn turn) {
@@ -29,7 +29,7 @@ final class Caller {
         inside.add(turn);
     }
 
-    /** The body has left, and the operation awaits the end of its transaction. */
+    /** Records that the body has returned and the operation is waiting for its transaction to complete. */
     void awaits(Turn turn) {
         String key = turn.operation.key();
         if (inside.remove(turn) && key != null) {
@@ -37,7 +37,7 @@ final class Caller {
         }
     }
 
-    /** The operation is over, or its transaction. */
+    /** Records that the operation or its transaction has ended. */
     void leaves(Turn turn) {
         String key = turn.operation.key();
         open--;
@@ -50,7 +50,7 @@ final class Caller {
         return keys.containsKey(key);
     }
 
-    /** Whether the body of an operation with this key runs, other than in the turn in which the thread is. */
+    /** Whether the body of an operation with the given key is running outside the thread's current turn. */
     boolean isAtWork(String key, @Nullable Turn within) {
         return inside.stream()
                 .anyMatch(turn -> key.equals(turn.operation.key()) && (within == null || turn.root != within.root));

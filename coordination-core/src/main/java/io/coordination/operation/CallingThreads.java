@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Knows for each thread which operation it runs, and which operations take part in its transactions. */
+/** Tracks, for each thread, which operation it is running and which operations participate in its transactions. */
 final class CallingThreads {
 
     private final StepLock steps;
@@ -15,7 +15,7 @@ final class CallingThreads {
         this.steps = steps;
     }
 
-    /** The innermost operation whose code the calling thread runs; null if there is none. */
+    /** Returns the innermost operation running on the calling thread, or null if there is none. */
     @Nullable
     OperationCall<?> current() {
         return current.get();
@@ -28,7 +28,7 @@ final class CallingThreads {
         return before;
     }
 
-    /** The body of an operation is about to run: it takes part in the transaction of the calling thread, if there is one. */
+    /** Enlists an operation whose body is about to run in the calling thread's transaction, if there is one. */
     void joinTransaction(OperationCall<?> call, Consumer<Boolean> ended) {
         Runnable forget = call.surrounding.transactions().join(committed -> {
             Object unused = leaveTransaction(call);
@@ -47,14 +47,14 @@ final class CallingThreads {
             caller.enters(call);
             String key = call.operation.key();
             if (call.key == null && key != null && call.operation.isAsync()) {
-                // It may run for longer than the transaction has the key.
+                // An asynchronous operation may still be running after the transaction has released the key
                 steps.lifecycle.turns.book.queue.want(key, call.root);
             }
             return caller;
         });
     }
 
-    /** The operation is over, and need not know of the end of its transaction. */
+    /** Unregisters a finished operation, which no longer needs to be notified when its transaction completes. */
     void forgetTransaction(OperationCall<?> call) {
         Runnable forget = call.forgetTransaction == null ? null : leaveTransaction(call);
         if (forget != null) {
@@ -79,7 +79,10 @@ final class CallingThreads {
         return forget;
     }
 
-    /** Notes what the calling thread waits for. Returns whether others may wait for the transactions of the thread. */
+    /**
+     * Records the operation that the calling thread is waiting for. Returns whether other threads may be waiting for
+     * this thread's transactions.
+     */
     boolean awaits(Turn turn) {
         Caller caller = callers.get();
         if (caller != null) {
@@ -88,7 +91,10 @@ final class CallingThreads {
         return caller != null;
     }
 
-    /** The operation whose turn the calling thread can lend while it waits for another one; null if there is none. */
+    /**
+     * Returns the operation whose turn the calling thread can lend while it waits for the target, or null if there is
+     * none.
+     */
     @Nullable
     OperationCall<?> waitsWithin(OperationCall<?> target) {
         OperationCall<?> within = current.get();
@@ -97,7 +103,7 @@ final class CallingThreads {
             return within;
         }
         boolean unused = awaits(target);
-        // The target may need a key that the thread has until its transaction has ended.
+        // The target may need a key that this thread holds until its transaction completes
         return steps.locked(() -> {
             if (target.caller == caller && target.begun().awaitsTransaction()) {
                 throw new OperationDeadlockException(List.of(target.id, target.id));
@@ -107,7 +113,10 @@ final class CallingThreads {
         });
     }
 
-    /** The key that an operation of the calling thread has to take; null if it needs none, or if the thread has it already. */
+    /**
+     * Returns the key that an operation on the calling thread must acquire, or null if it needs none or the thread
+     * already holds it.
+     */
     @Nullable
     String missingKey(@Nullable String key) {
         Caller caller = callers.get();
@@ -115,7 +124,7 @@ final class CallingThreads {
             return key;
         }
         Turn within = current.get();
-        // Two operations of one key never run at the same time, and the body of an asynchronous one may still run.
+        // Operations with the same key never overlap, and the body of an asynchronous one may still be running
         steps.awaitUninterruptibly(() -> !caller.isAtWork(key, within));
         return steps.locked(() -> caller.has(key)) ? null : key;
     }

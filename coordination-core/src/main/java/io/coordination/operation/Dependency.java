@@ -3,18 +3,18 @@ package io.coordination.operation;
 import java.util.Objects;
 
 /**
- * An operation that has to end before another one may begin.
+ * An operation that must finish before another one may start.
  *
- * @param id of the operation that comes first
- * @param requirement how it has to end
+ * @param id the id of the prerequisite operation
+ * @param requirement the outcome required of the prerequisite
  */
 public record Dependency(String id, Requirement requirement) {
 
-    /** How the operation that comes first has to end. */
+    /** The outcome required of the prerequisite operation. */
     public enum Requirement {
-        /** It succeeds. If it does not, the other one is skipped. */
+        /** The prerequisite must succeed. Otherwise the dependent operation is skipped. */
         SUCCEEDED,
-        /** It is over, in whatever way. */
+        /** The prerequisite must finish, with any outcome. */
         COMPLETED
     }
 
@@ -28,7 +28,7 @@ public record Dependency(String id, Requirement requirement) {
         return new Dependency(id, Requirement.SUCCEEDED);
     }
 
-    /** {@return a dependency on the end of an operation, whatever became of it} */
+    /** {@return a dependency on the completion of an operation, regardless of its outcome} */
     public static Dependency onEndOf(String id) {
         return new Dependency(id, Requirement.COMPLETED);
     }

@@ -4,7 +4,7 @@ import io.coordination.CoordinationException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Thrown when an operation was skipped because one on which it depends did not succeed. Its body never ran. */
+/** Thrown when an operation was skipped because one of its dependencies did not succeed. Its body never ran. */
 public final class DependencyFailedException extends CoordinationException {
 
     private static final long serialVersionUID = 1L;
@@ -13,14 +13,12 @@ public final class DependencyFailedException extends CoordinationException {
 
     DependencyFailedException(List<String> path, OperationOutcome outcome, @Nullable Throwable rootCause) {
         super(
-                "The operation " + path.get(0) + " was skipped: " + DependencyOrder.inWords(path) + ", and "
-                        + path.get(path.size() - 1) + " ended as " + outcome
-                        + ". Mend the cause and give both again, or depend on its end with Dependency.onEndOf.",
+                "The operation " + path.get(0) + " was skipped: " + DependencyOrder.inWords(path) + ", and " + path.get(path.size() - 1) + " ended as " + outcome + ". Fix the cause and resubmit both, or depend on its completion with" + " Dependency.onEndOf.",
                 rootCause);
         this.path = List.copyOf(path);
     }
 
-    /** {@return the ids from the one that was skipped to the one that did not succeed} */
+    /** {@return the chain of ids from the skipped operation to the one that did not succeed} */
     public List<String> path() {
         return path;
     }

@@ -8,17 +8,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
 
-/** The order in which dependencies let operations run that are submitted together. */
+/** Orders operations that are submitted together according to their dependencies. */
 final class DependencyOrder {
 
     private static final int LONGEST_PATH = 12;
 
-    /** @param id empty if it has none */
+    /** @param id the id, or an empty string if the operation has none */
     record Node(String id, List<Dependency> dependencies) {}
 
     private DependencyOrder() {}
 
-    /** The members of a group: dependencies first, else as given. */
+    /** Sorts the members of a group so that dependencies come first, and otherwise keeps the given order. */
     static List<Operation<?>> ofGroup(List<? extends Operation<?>> members) {
         Map<String, Operation<?>> byId = new HashMap<>();
         for (Operation<?> member : members) {
@@ -32,14 +32,14 @@ final class DependencyOrder {
         List<String> cycle = findCycle(nodes);
         if (!cycle.isEmpty()) {
             throw new IllegalArgumentException(
-                    "Members of the group depend on each other in a circle: " + inWords(cycle) + ".");
+                    "The members of the group have a circular dependency: " + inWords(cycle) + ".");
         }
         List<Operation<?>> ordered = new ArrayList<>(members.size());
         sort(nodes).forEach(index -> ordered.add(members.get(index)));
         return List.copyOf(ordered);
     }
 
-    /** A cycle, its first id repeated at the end; empty if there is none. */
+    /** Returns a cycle with its first id repeated at the end, or an empty list if there is none. */
     static List<String> findCycle(List<Node> nodes) {
         Map<String, Node> left = new LinkedHashMap<>();
         nodes.forEach(node -> left.put(node.id(), node));
@@ -48,7 +48,7 @@ final class DependencyOrder {
         if (left.isEmpty()) {
             return List.of();
         }
-        // Each of these depends on another one of them, so this comes back to where it was.
+        // Each remaining node depends on another remaining node, so this walk must revisit one
         List<String> path = new ArrayList<>();
         Map<String, Integer> places = new HashMap<>();
         String at = left.keySet().iterator().next();
@@ -64,7 +64,10 @@ final class DependencyOrder {
         return path.subList(Objects.requireNonNull(places.get(at)), path.size());
     }
 
-    /** The indexes of the nodes, dependencies first, else as given. Nodes that need a cycle to end are left out. */
+    /**
+     * Returns the indexes of the nodes with dependencies first, and otherwise in the given order. Nodes that are in a
+     * cycle or depend on one are omitted.
+     */
     private static List<Integer> sort(List<Node> nodes) {
         Map<String, List<Integer>> dependents = new HashMap<>();
         nodes.forEach(node -> dependents.put(node.id(), new ArrayList<>(0)));

@@ -5,10 +5,13 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** Continues or skips the operations that depend on one that has ended. */
+/** Releases or skips the operations that depend on a finished operation. */
 record Dependents(TurnBook book) {
 
-    /** The caller has been told that a running operation failed. Dependents that only need its end go on waiting. */
+    /**
+     * Called when the caller has been notified that a running operation failed. Dependents that only require its
+     * completion keep waiting.
+     */
     void failed(Turn turn, Ending how) {
         turn.failed = true;
         List<Turn.Edge> edges = turn.takeDependents();
@@ -39,7 +42,10 @@ record Dependents(TurnBook book) {
         skip(new Skipped(edge.waiting(), null, cause.id, how));
     }
 
-    /** Skips an operation, and those that need its success. With a list of work instead of recursion, as chains may be long. */
+    /**
+     * Skips an operation and all operations that require its success. Uses a work list instead of recursion, because
+     * chains may be long.
+     */
     void skip(Skipped start) {
         Deque<Skipped> left = new ArrayDeque<>();
         left.add(start);

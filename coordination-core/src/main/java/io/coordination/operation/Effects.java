@@ -4,31 +4,34 @@ import io.coordination.time.Moment;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the effects of a step of the {@link Lifecycle}. Called during the step, and done after it. */
+/**
+ * Collects the effects of a {@link Lifecycle} step. The methods are called during the step, and the effects are applied
+ * afterwards.
+ */
 interface Effects {
 
     void begun(Turn turn, Moment now);
 
-    /** The caller is to be told the outcome. */
+    /** Notifies the caller of the outcome. */
     void told(Turn turn, Ending how, @Nullable Object result);
 
     void stop(Turn turn, Throwable why);
 
     void stopRollback(Turn turn);
 
-    /** The body or the rollback has been told to leave, and does not. */
+    /** The body or the rollback was signaled to stop, but has not returned. */
     void abandoned(Turn turn, Moment now);
 
-    /** The body has left, and the transaction of the caller has not ended. */
+    /** The body has returned, but the caller's transaction has not completed. */
     void awaitsTransaction(Turn turn);
 
-    /** The operation is over. Its caller is to be told the outcome as well, unless it has been. */
+    /** The operation has finished. Its caller is also notified of the outcome, unless that has already happened. */
     void settled(Turn turn, OperationReport report);
 
-    /** Nothing has moved for a while although operations are queued. */
+    /** There has been no progress for a while although operations are queued. */
     void stalled(Duration since, Moment now);
 
-    /** An operation has waited long only for a slot. At most once. */
+    /** An operation has waited a long time only for a slot. Called at most once. */
     void shortOfSlots();
 
     void wakeAt(long nanos);

@@ -5,7 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Ids of operations that are over, for later dependents. Bounded in number and time: the oldest go first. */
+/**
+ * The ids of finished operations, retained for later dependents. Bounded in size and age, with the oldest evicted
+ * first.
+ */
 final class EndedIds {
 
     private record Ended(OperationOutcome outcome, long at) {}
@@ -25,7 +28,7 @@ final class EndedIds {
         forget(now);
     }
 
-    /** How it ended; null if that is not known, or not any more. */
+    /** Returns the outcome of an operation, or null if it is unknown or no longer retained. */
     @Nullable
     OperationOutcome outcome(String id, long now) {
         Ended found = ended.get(id);

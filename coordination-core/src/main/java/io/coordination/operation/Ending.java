@@ -2,7 +2,7 @@ package io.coordination.operation;
 
 import org.jspecify.annotations.Nullable;
 
-/** How an operation has ended, and when. */
+/** The outcome and end time of an operation. */
 record Ending(OperationOutcome outcome, @Nullable Throwable failure, long at) {
 
     boolean isSuccess() {

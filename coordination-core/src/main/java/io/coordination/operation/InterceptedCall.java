@@ -2,7 +2,10 @@ package io.coordination.operation;
 
 import org.jspecify.annotations.Nullable;
 
-/** One call of an operation, as its {@link OperationInterceptor} sees it. Not for applications. Safe for any thread. */
+/**
+ * One call of an operation, as seen by its {@link OperationInterceptor}. Not intended for application code.
+ * Thread-safe.
+ */
 public interface InterceptedCall {
 
     /** The context of a call that can be intercepted. */
@@ -10,7 +13,7 @@ public interface InterceptedCall {
         InterceptedCall intercepted();
     }
 
-    /** {@return the call that has this context; null for none, or for the context of an application's own executor} */
+    /** {@return the call with the given context, or null if the context is null or belongs to a custom executor} */
     static @Nullable InterceptedCall of(@Nullable OperationContext context) {
         return context instanceof Source call ? call.intercepted() : null;
     }
@@ -21,16 +24,19 @@ public interface InterceptedCall {
 
     OperationOptions options();
 
-    /** {@return the given or generated id} Unlike {@link OperationContext#id}, it does not make the executor remember a generated one. */
+    /**
+     * {@return the assigned or generated id} Unlike {@link OperationContext#id}, this does not cause the executor to
+     * retain a generated id.
+     */
     String id();
 
     boolean isAsync();
 
-    /** {@return the call whose failure undoes this one; null if there is none} */
+    /** {@return the enclosing call whose failure rolls back this one, or null if there is none} */
     @Nullable
     InterceptedCall outer();
 
-    /** {@return the outermost of the calls whose failure undoes this one, or this one} */
+    /** {@return the outermost call whose failure rolls back this one, or this call itself} */
     default InterceptedCall outermost() {
         InterceptedCall outer = outer();
         return outer == null ? this : outer.outermost();
@@ -39,27 +45,30 @@ public interface InterceptedCall {
     @Nullable
     OperationInterceptor interceptor();
 
-    /** Intercepts the rest of a running call, unless it has an interceptor. Returns the one that it has afterwards. */
+    /**
+     * Intercepts the rest of a running call, unless it already has an interceptor. Returns the interceptor in effect.
+     */
     OperationInterceptor interceptIfAbsent(OperationInterceptor interceptor);
 
-    /** Declares that the body is a rollback. Operations that it calls then stand on their own. */
+    /** Declares that the body is a rollback, so that the operations it calls are independent of it. */
     void markAsRollback();
 
     boolean isUndoing();
 
-    /** {@return whether it was called in a transaction that has not ended} */
+    /** {@return whether the call was made in a transaction that has not completed yet} */
     boolean isInTransaction();
 
-    /** {@return whether it has succeeded, and was not lost with a transaction since} */
+    /** {@return whether the call has succeeded and has not since been rolled back with a transaction} */
     boolean hasSucceeded();
 
     /**
-     * Waits for the operations that still run within this one. From then on, no time-out or cancellation ends this attempt.
+     * Waits for the nested operations that are still running. After that, no timeout or cancellation can end this
+     * attempt.
      *
-     * @return false if it was cancelled before
+     * @return false if the call had already been cancelled
      */
     boolean beginCommit();
 
-    /** {@return the exception for a call whose id is taken} */
+    /** {@return the exception for a call whose id is already in use} */
     OperationRejectedException duplicate(String message);
 }

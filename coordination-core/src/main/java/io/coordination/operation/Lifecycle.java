@@ -11,9 +11,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes operations from their submission to their end. {@link Turns} decides whose turn it is, {@link Run} what becomes
- * of that operation, and this class connects the two. A pure state machine: time comes in, {@link Effects} go out. Each
- * caller is told one outcome, each operation ends once, and its turn passes on once.
+ * Drives operations from submission to completion. {@link Turns} decides which operation runs next, {@link Run} tracks
+ * the progress of that operation, and this class connects the two. It is a pure state machine that receives the time
+ * and emits {@link Effects}. Each caller is notified of exactly one outcome, each operation ends once, and its turn is
+ * passed on once.
  */
 final class Lifecycle {
 
@@ -27,7 +28,7 @@ final class Lifecycle {
         this.stall = new Stall(stallThreshold);
     }
 
-    /** Begins an operation within the turn of another one, unless something else has to end first. */
+    /** Starts an operation within the turn of another one, unless it first has to wait for something else. */
     Admission nest(Turn turn, Turn outer, Moment now, Effects out) {
         Turn other = turns.book.find(turn.id);
         if (other != null && turn.replaces() && other.hasNotBegun()) {
@@ -61,7 +62,7 @@ final class Lifecycle {
         return new Admission.Entered();
     }
 
-    /** Ends a step: settles operations whose turn never comes because of it, and gives free slots to the next ones. */
+    /** Ends a step: settles the operations that the step has dropped, and grants free slots to the next ones. */
     void endStep(Moment now, Effects out) {
         for (Dropped each = turns.book.dropped.poll(); each != null; each = turns.book.dropped.poll()) {
             settle(each.turn(), each.how(), now, out);
@@ -93,7 +94,7 @@ final class Lifecycle {
         out.begun(turn, now);
     }
 
-    /** The body has left; see {@link Run#bodyLeft}. */
+    /** Called when the body has returned or thrown; see {@link Run#bodyLeft}. */
     Step bodyLeft(
             Turn turn,
             int attempt,
@@ -116,7 +117,10 @@ final class Lifecycle {
         return follow(turn, turn.begun().pauseOver(now.nanos()), now, out);
     }
 
-    /** The rollback of {@code undoes} has left: of the operation itself, or of one that was nested in it. */
+    /**
+     * Called when the rollback of {@code target} has returned or thrown. The target is the operation itself or one
+     * nested in it.
+     */
     Step undone(Turn turn, Turn undoes, @Nullable Throwable thrown, boolean ran, Moment now, Effects out) {
         Step next = turn.begun().undone(thrown, ran, now.nanos());
         boolean isTriedAgain = next instanceof Step.Pause pause && !pause.endsEarly();
@@ -126,7 +130,10 @@ final class Lifecycle {
         return follow(turn, next, now, out);
     }
 
-    /** The transaction of the caller has ended. If it was rolled back, a success in it is undone. */
+    /**
+     * Called when the caller's transaction has completed. If it was rolled back, a successful operation in it is rolled
+     * back too.
+     */
     Step transactionEnded(Turn turn, boolean committed, Moment now, Effects out) {
         if (!committed) {
             lose(turn, "the transaction in which it was called was rolled back", now, out);
@@ -147,7 +154,7 @@ final class Lifecycle {
         return next;
     }
 
-    /** Does what is due for operations that run. Returns when something is due next. */
+    /** Performs the actions that are due for running operations. Returns the time of the next due action. */
     long tick(Moment now, Effects out) {
         long next = turns.book.nextExpiry();
         for (Turn turn : begun()) {
@@ -191,7 +198,7 @@ final class Lifecycle {
         }
     }
 
-    /** Cancels an operation, whether it runs or not; false if its outcome has been decided already. */
+    /** Cancels an operation, whether or not it is running. Returns false if its outcome has already been decided. */
     boolean cancel(Turn turn, Throwable why, Moment now, Effects out) {
         if (turn.hasNotBegun()) {
             turns.endUnbegun(turn, new Ending(OperationOutcome.CANCELLED, why, now.nanos()));
@@ -217,7 +224,7 @@ final class Lifecycle {
 
     void cancelNested(Turn turn, Moment now, Effects out) {
         for (Turn nested : List.copyOf(turn.nested)) {
-            lose(nested, "the operation " + turn.id + " is to end", now, out);
+            lose(nested, "the operation " + turn.id + " is being stopped", now, out);
         }
     }
 
@@ -227,7 +234,7 @@ final class Lifecycle {
         cancel(turn, why, now, out);
     }
 
-    /** Cancels the operations whose turn has not come; returns their number. */
+    /** Cancels the operations whose turn has not come, and returns their number. */
     int cancelQueued(String reason, boolean sparesCritical, Moment now, Effects out) {
         int count = 0;
         for (Turn turn : turns.book.unbegun()) {
@@ -261,13 +268,13 @@ final class Lifecycle {
         }
     }
 
-    /** The executor is closed, and does not wait for an operation that runs. */
+    /** Ends a running operation without waiting for it, because the executor is closed. */
     void giveUp(Turn turn, Moment now, Effects out) {
-        turn.begun().giveUp(new OperationCancelledException(turn, "the executor was closed while it ran"), now.nanos());
+        turn.begun().giveUp(new OperationCancelledException(turn, "the executor was closed while it was running"), now.nanos());
         end(turn, now, out);
     }
 
-    /** All of an operation is done: its turn passes on. */
+    /** Ends an operation whose work is complete, and passes on its turn. */
     void end(Turn turn, Moment now, Effects out) {
         if (turn.report != null) {
             return;

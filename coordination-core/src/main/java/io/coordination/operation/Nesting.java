@@ -11,10 +11,10 @@ record Nesting(StepLock steps, Submission submission, TurnLending lending, CallR
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
 
-    /** How many operations that may have to be undone can be nested in one. */
+    /** The maximum number of nested operations that one operation may have to roll back. */
     static final int MOST_COMPENSATIONS = 10_000;
 
-    @SuppressWarnings("unchecked") // the id says that a joined operation is the same, with the same result
+    @SuppressWarnings("unchecked") // A joined operation has the same id, and therefore the same result type
     <T extends @Nullable Object> OperationHandle<T> start(Operation<T> operation, OperationCall<?> outer)
             throws InterruptedException {
         OperationCall<T> call = submission.create(operation, true);
@@ -39,12 +39,14 @@ record Nesting(StepLock steps, Submission submission, TurnLending lending, CallR
                 return call;
             }
             Wait by = ((Admission.Blocked) admission).by();
-            log.debug("{} cannot begin within {} yet: {}", call, outer, by);
+            log.debug("{} cannot start within {} yet: {}", call, outer, by);
             lending.awaitOnce(outer, by, () -> isGone(by, call, outer), Long.MAX_VALUE);
         }
     }
 
-    /** Whether the reason for a wait has gone since the last step, so that no signal would end the wait. */
+    /**
+     * Whether the reason for a wait has disappeared since the last step, in which case no signal would end the wait.
+     */
     private boolean isGone(Wait by, OperationCall<?> call, OperationCall<?> outer) {
         Turns turns = steps.lifecycle.turns;
         if (by instanceof Wait.OnKey onKey) {
@@ -58,22 +60,19 @@ record Nesting(StepLock steps, Submission submission, TurnLending lending, CallR
     private static void requireInside(OperationCall<?> call, OperationCall<?> outer) {
         Run run = outer.run;
         if (run == null || !run.isBodyInside() && !run.isUndoing()) {
-            throw new IllegalStateException("The operation " + call.name() + " cannot run within " + outer.id
-                    + ", whose body has returned. Begin it before the body ends, or give it to the executor.");
+            throw new IllegalStateException("The operation " + call.name() + " cannot run within " + outer.id + ", whose body has returned. Start it before the body returns, or submit it to the executor.");
         }
         Throwable why = run.isBodyInside() ? outer.cancellation() : null;
         if (why != null) {
             throw new OperationCancelledException(
-                    call, "the operation " + outer.id + " is to end (" + why.getMessage() + ")");
+                    call, "the operation " + outer.id + " is being stopped (" + why.getMessage() + ")");
         }
         if (run.undoing.compensations.size() >= MOST_COMPENSATIONS) {
             throw new OperationRejectedException(
                     call.id,
                     Reason.QUEUE_FULL,
                     List.of(),
-                    "The operation " + call.name() + " was refused: " + MOST_COMPENSATIONS
-                            + " operations that may have to be undone have run within " + outer.id
-                            + " already. Divide that one.");
+                    "The operation " + call.name() + " was refused: " + MOST_COMPENSATIONS + " operations that may need a rollback have already run within " + outer.id + ". Split that operation into smaller ones.");
         }
     }
 }

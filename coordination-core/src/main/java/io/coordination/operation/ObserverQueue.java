@@ -6,7 +6,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the observers of an executor what happened, in order. An exception of one is logged, and the others are told. */
+/**
+ * Notifies the observers of an executor of events, in order. If an observer throws an exception, it is logged and the
+ * others are still notified.
+ */
 final class ObserverQueue {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
@@ -19,7 +22,7 @@ final class ObserverQueue {
         this.observers = List.copyOf(observers);
     }
 
-    /** Adds an event. Under the lock of the executor, which keeps the order. */
+    /** Adds an event. Must be called under the executor's lock, which preserves the order. */
     void add(Consumer<OperationObserver> what) {
         if (!observers.isEmpty()) {
             addTask(() -> observers.forEach(observer -> tell(observer, what)));
@@ -31,7 +34,7 @@ final class ObserverQueue {
         used = true;
     }
 
-    /** Tells all events that were added. Without the lock of the executor. */
+    /** Dispatches all queued events. Must be called without holding the executor's lock. */
     void tell() {
         if (used) {
             queue.run();
@@ -43,7 +46,7 @@ final class ObserverQueue {
             what.accept(observer);
         } catch (RuntimeException | Error broken) {
             log.error(
-                    "The operation observer {} failed; operations are not affected. Mend the observer.",
+                    "The operation observer {} failed; operations are not affected. Fix the observer.",
                     observer,
                     broken);
         }

@@ -1,11 +1,14 @@
 package io.coordination.operation;
 
-/** The policy for the turn of an operation whose body does not leave after it was cancelled and its grace has passed. */
+/**
+ * The policy for the turn of an operation whose body has not returned by the end of the grace period after its
+ * cancellation.
+ */
 public enum OnAbandoned {
-    /** It keeps its slot and its key: nothing runs beside it that would not have run beside it before. */
+    /** The operation keeps its slot and its key, so all exclusion guarantees still hold. */
     HOLD,
-    /** Others may have the slot, but not the key: operations without a key may run beside it. */
+    /** The slot is released but the key is not, so operations without that key may run concurrently. */
     RELEASE_SLOT,
-    /** Others may have both. Bodies that exclude each other may overlap. */
+    /** Both the slot and the key are released, so bodies that should exclude each other may overlap. */
     RELEASE_ALL
 }

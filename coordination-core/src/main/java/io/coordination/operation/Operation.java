@@ -13,8 +13,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Work that runs in its turn: a body, and settings for when and how it runs. Immutable and reusable; {@code with...} methods return a copy.
- * The executor has defaults for the options.
+ * A unit of work that runs in its own turn, consisting of a body and the settings for when and how it runs. Immutable
+ * and reusable; {@code with...} methods return a copy.
+ * Options that are not set default to those of the executor.
  *
  * <pre>{@code
  * Operation<Receipt> charge = Operation.of("charge", context -> payments.charge(order))
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Operation<T extends @Nullable Object> {
 
-    /** How many operations one may depend on. */
+    /** The maximum number of dependencies of one operation. */
     public static final int MOST_DEPENDENCIES = 10_000;
 
     private static final int LONGEST_NAME = 256;
@@ -65,26 +66,27 @@ public final class Operation<T extends @Nullable Object> {
     }
 
     /**
-     * An operation that is done when its body returns.
+     * Creates an operation that completes when its body returns.
      *
-     * @param name says what kind of operation it is; for people, meters and traces, so of few different values
+     * @param name the kind of operation. It appears in logs, meters and traces, so it should have low cardinality
      */
     public static <T extends @Nullable Object> Operation<T> of(String name, OperationBody<T> body) {
         return of(name, Objects.requireNonNull(body, "body"), false);
     }
 
-    /** An operation that is done when the stage completes that its body returns. */
+    /** Creates an operation that completes with the stage returned by its body. */
     public static <T extends @Nullable Object> Operation<T> ofAsync(String name, AsyncOperationBody<T> body) {
         return of(name, Objects.requireNonNull(body, "body")::start, true);
     }
 
     /**
-     * An operation that runs its members within its own turn, one after the other: dependencies first, else as given.
-     * If one fails, the members that have run are rolled back in reverse order of their completion.
+     * Creates an operation that runs its members sequentially within its own turn, with dependencies first and
+     * otherwise in the given order. If a member fails, the members that have already run are rolled back in reverse
+     * order of completion.
      *
-     * @throws IllegalArgumentException if members depend on each other in a circle, or two have the same id
+     * @throws IllegalArgumentException if the members have a circular dependency, or two of them have the same id
      */
-    @SuppressWarnings("NullAway") // on JDK 17 NullAway does not see that the type argument is nullable
+    @SuppressWarnings("NullAway") // On JDK 17, NullAway does not see that the type argument is nullable
     public static Operation<@Nullable Void> group(String name, List<? extends Operation<?>> members) {
         List<Operation<?>> ordered = DependencyOrder.ofGroup(members);
         return of(name, context -> {
@@ -100,19 +102,22 @@ public final class Operation<T extends @Nullable Object> {
         return new Operation<>(name, body, isAsync, null, null, List.of(), null, null, null, null);
     }
 
-    /** Gives it an id, not blank, by which others depend on it until it is over. Else it gets an id of its own. */
+    /**
+     * Sets a non-blank id, by which other operations can depend on this one until it has finished. By default, an id is
+     * generated.
+     */
     public Operation<T> withId(String value) {
         requireValid("The id of an operation", value);
         return new Operation<>(name, body, isAsync, value, key, dependencies, rollback, lock, changes, interceptor);
     }
 
-    /** Gives it a key, not blank. Operations of one key never overlap, whatever else runs at the same time. */
+    /** Sets a non-blank key. Operations with the same key never overlap, regardless of the executor's concurrency. */
     public Operation<T> withKey(String value) {
         requireValid("The key of an operation", value);
         return new Operation<>(name, body, isAsync, id, value, dependencies, rollback, lock, changes, interceptor);
     }
 
-    /** Adds operations that have to succeed first, by their ids. */
+    /** Adds the ids of operations that must succeed first. */
     public Operation<T> dependsOn(String... ids) {
         List<Dependency> added = new ArrayList<>(ids.length);
         for (String each : ids) {
@@ -121,7 +126,7 @@ public final class Operation<T extends @Nullable Object> {
         return dependsOn(added);
     }
 
-    /** Adds operations that have to end first. */
+    /** Adds operations that must finish first. */
     public Operation<T> dependsOn(Collection<Dependency> added) {
         if (added.isEmpty()) {
             return this;
@@ -129,13 +134,12 @@ public final class Operation<T extends @Nullable Object> {
         LinkedHashSet<Dependency> all = new LinkedHashSet<>(dependencies);
         all.addAll(added);
         if (all.size() > MOST_DEPENDENCIES) {
-            throw new IllegalArgumentException("An operation depends on at most " + MOST_DEPENDENCIES + " others, but "
-                    + name + " on " + all.size() + ". Let it depend on one that depends on some of them.");
+            throw new IllegalArgumentException("An operation must have at most " + MOST_DEPENDENCIES + " dependencies, but " + name + " has " + all.size() + ". Let it depend on an intermediate operation that depends on some of them.");
         }
         return new Operation<>(name, body, isAsync, id, key, List.copyOf(all), rollback, lock, changes, interceptor);
     }
 
-    /** Says how it is undone if it fails, is cancelled or takes too long after it began. */
+    /** Sets the rollback that runs if the operation fails, is cancelled or times out after it has started. */
     public Operation<T> withRollback(Rollback value) {
         return new Operation<>(
                 name,
@@ -150,12 +154,18 @@ public final class Operation<T extends @Nullable Object> {
                 interceptor);
     }
 
-    /** Has it hold a lease while it runs and while it is rolled back: acquired when the turn comes. */
+    /**
+     * Makes the operation hold a lease while it runs and while it is rolled back. The lease is acquired when its turn
+     * comes.
+     */
     public Operation<T> withLock(Resource resource, LockOptions options) {
         return withLocks(LockSet.of(resource, options));
     }
 
-    /** As {@link #withLock} for several resources, which are acquired all or none. Both methods replace earlier locks. */
+    /**
+     * Like {@link #withLock}, for several resources, of which either all or none are acquired. Both methods replace any
+     * earlier locks.
+     */
     public Operation<T> withLocks(LockSet value) {
         return new Operation<>(
                 name,
@@ -170,17 +180,17 @@ public final class Operation<T extends @Nullable Object> {
                 interceptor);
     }
 
-    /** {@return this operation with another priority} */
+    /** {@return a copy of this operation with the given priority} */
     public Operation<T> withPriority(Priority value) {
         return withOptions(options -> options.withPriority(value));
     }
 
-    /** Limits how long the body may take; null for no limit. */
+    /** Sets the maximum duration of the body, or null for no limit. */
     public Operation<T> withTimeout(@Nullable Duration value) {
         return withOptions(options -> options.withTimeout(value));
     }
 
-    /** Changes how it is run, from what the executor has by default. */
+    /** Customizes the options, starting from the executor's defaults. */
     public Operation<T> withOptions(UnaryOperator<OperationOptions> change) {
         Objects.requireNonNull(change.apply(OperationOptions.defaults()), "options");
         UnaryOperator<OperationOptions> before = changes;
@@ -188,32 +198,32 @@ public final class Operation<T extends @Nullable Object> {
         return new Operation<>(name, body, isAsync, id, key, dependencies, rollback, lock, all, interceptor);
     }
 
-    /** Lets an interceptor take part in each call. Not for applications. */
+    /** Adds an interceptor to each call. Not intended for application code. */
     public Operation<T> withInterceptor(OperationInterceptor.Factory value) {
         return new Operation<>(name, body, isAsync, id, key, dependencies, rollback, lock, changes, value);
     }
 
-    /** {@return what kind of operation it is} */
+    /** {@return the name, which identifies the kind of operation} */
     public String name() {
         return name;
     }
 
-    /** {@return the id that it was given; null if it gets one of its own each time} */
+    /** {@return the assigned id, or null if an id is generated for each call} */
     public @Nullable String id() {
         return id;
     }
 
-    /** {@return the key that no two running operations share; null if it has none} */
+    /** {@return the key that no two running operations share, or null if there is none} */
     public @Nullable String key() {
         return key;
     }
 
-    /** {@return what has to end first} */
+    /** {@return the operations that must finish first} */
     public List<Dependency> dependencies() {
         return dependencies;
     }
 
-    /** {@return how it is run where {@code defaults} hold for whatever was not said} */
+    /** {@return the effective options, using {@code defaults} for those that were not set} */
     public OperationOptions options(OperationOptions defaults) {
         return changes == null ? defaults : changes.apply(defaults);
     }
@@ -242,20 +252,19 @@ public final class Operation<T extends @Nullable Object> {
         return interceptor;
     }
 
-    /** Whether a call may have the result of another one with its id. */
+    /** Whether a call may share the result of another call with the same id. */
     boolean mayJoin(Operation<?> other) {
         return interceptor == null || other.interceptor != null && interceptor.mayJoin(other.interceptor);
     }
 
-    /** Checks an id, a name or a key. */
+    /** Validates an id, a name or a key. */
     static String requireValid(String what, String text) {
-        Objects.requireNonNull(text, () -> what + " is not null.");
+        Objects.requireNonNull(text, () -> what + " must not be null.");
         if (text.isBlank()) {
-            throw new IllegalArgumentException(what + " is not blank.");
+            throw new IllegalArgumentException(what + " must not be blank.");
         }
         if (text.length() > LONGEST_NAME) {
-            throw new IllegalArgumentException(what + " has at most " + LONGEST_NAME + " characters, but \""
-                    + text.substring(0, 32) + "…\" has " + text.length() + ".");
+            throw new IllegalArgumentException(what + " must have at most " + LONGEST_NAME + " characters, but \"" + text.substring(0, 32) + "…\" has " + text.length() + ".");
         }
         return text;
     }

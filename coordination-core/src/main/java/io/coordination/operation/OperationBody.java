@@ -2,10 +2,10 @@ package io.coordination.operation;
 
 import org.jspecify.annotations.Nullable;
 
-/** The work of an operation, done when it returns. */
+/** The work of an operation, which is finished when the body returns. */
 @FunctionalInterface
 public interface OperationBody<T extends @Nullable Object> {
 
-    /** Does the work. An interrupt, or {@link OperationContext#isCancelled()}, asks it to end early. */
+    /** Performs the work. An interrupt or {@link OperationContext#isCancelled()} signals that it should end early. */
     T run(OperationContext context) throws Exception;
 }

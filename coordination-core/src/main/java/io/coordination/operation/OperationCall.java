@@ -17,7 +17,10 @@ import java.util.concurrent.locks.Condition;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A submitted operation: its handle, the context of its body, and what its threads need beside the {@link Turn}. */
+/**
+ * A submitted operation. It serves as the handle and as the context of the body, and holds the state that its threads
+ * need in addition to the {@link Turn}.
+ */
 final class OperationCall<T extends @Nullable Object> extends Turn
         implements ResultFuture.Source, OperationHandle<T>, OperationContext, InterceptedCall.Source {
 
@@ -31,21 +34,23 @@ final class OperationCall<T extends @Nullable Object> extends Turn
         boolean cancel(OperationCall<?> call, Throwable why);
 
         /**
-         * Waits until an operation has come to an end, and lends it the turn of the calling thread if it needs that.
-         * Returns at once if the thread has no turn. False if the time is up.
+         * Waits until an operation has reached the given end, and lends it the calling thread's turn if necessary.
+         * Returns immediately if the thread has no turn. Returns false on timeout.
          */
         boolean await(OperationCall<?> call, End end, long nanos) throws InterruptedException;
 
         <R extends @Nullable Object> OperationHandle<R> nest(Operation<R> operation, OperationCall<?> outer)
                 throws InterruptedException;
 
-        /** As {@link OperationContext#attach}. */
+        /** See {@link OperationContext#attach}. */
         Runnable attach(OperationCall<?> call);
 
-        /** As {@link InterceptedCall#beginCommit}. */
+        /** See {@link InterceptedCall#beginCommit}. */
         boolean beginCommit(OperationCall<?> call);
 
-        /** The id of an operation that is over has become known: others may depend on it. */
+        /**
+         * Retains the id of a finished operation that has been exposed, because other operations may now depend on it.
+         */
         void remember(Turn over, OperationOutcome outcome);
     }
 
@@ -54,34 +59,34 @@ final class OperationCall<T extends @Nullable Object> extends Turn
 
     private final long submittedMicros;
 
-    /** The outcome, for threads that wait. It has no stages of callers, so completing it runs no code of others. */
+    /** The outcome, for waiting threads. Callers cannot attach stages to it, so completing it never runs user code. */
     private final CompletableFuture<T> told = new CompletableFuture<>();
-    /** Null until the caller asks for it, as is the next one. */
+    /** Created on demand, as is {@code settled}. */
     private volatile @Nullable ResultFuture<T> result;
 
     private volatile @Nullable ResultFuture<OperationReport> settled;
 
-    /** Leases of nested operations that may yet be undone. */
+    /** The leases of nested operations that may still be rolled back. */
     private List<CallLease> keptLeases = List.of();
-    /** Signalled when the turn comes; null if no thread waits for that. */
+    /** Signaled when the turn comes, or null if no thread is waiting for it. */
     @Nullable
     Condition granted;
 
-    /** Operations that its body submitted; null if there are none. */
+    /** The operations that the body submitted, or null if there are none. */
     @Nullable
     UnseenWaits submitted;
 
-    /** Stops listening for the end of the transaction in which the body runs; null if there is none. */
+    /** Stops listening for the completion of the transaction in which the body runs, or null if there is none. */
     @Nullable
     Runnable forgetTransaction;
 
     @Nullable
     InterruptibleThread interruptible;
 
-    /** Actions to run when the body is to leave. Guarded by the lock of the executor. */
+    /** The actions to run when the body is cancelled. Guarded by the executor's lock. */
     private List<Runnable> onCancel = List.of();
 
-    /** Why the body is to leave. Written under the lock of the executor. */
+    /** The reason why the body must stop. Written under the executor's lock. */
     volatile @Nullable Throwable cancellation;
 
     volatile @Nullable OperationInterceptor interceptor;
@@ -150,7 +155,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
             result = future;
         }
         if (told.isDone()) {
-            // The thread that completed it may not have seen this future.
+            // The thread that completed the outcome may not have seen this future
             future.passOn();
         }
         return future;
@@ -238,7 +243,10 @@ final class OperationCall<T extends @Nullable Object> extends Turn
         }
     }
 
-    /** The actions to run now that the body is to end; empty the second time. Under the lock of the executor. */
+    /**
+     * Returns the actions to run on cancellation, or an empty list on subsequent calls. Must be called under the
+     * executor's lock.
+     */
     List<Runnable> takeOnCancel() {
         List<Runnable> actions = onCancel;
         onCancel = List.of();
@@ -269,7 +277,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
         return owner.nest(nested, this);
     }
 
-    /** Under the lock of the executor. */
+    /** Must be called under the executor's lock. */
     boolean hasReached(End end) {
         return report != null || end == End.TOLD && run != null && run.isTold;
     }
@@ -279,8 +287,11 @@ final class OperationCall<T extends @Nullable Object> extends Turn
         return owner.await(this, end, nanos);
     }
 
-    /** Completes the result, without the lock. Returns the future whose stages follow; null if there is none. */
-    @SuppressWarnings({"unchecked", "NullAway"}) // a body may well return null
+    /**
+     * Completes the result without holding the lock. Returns the future whose dependent stages must run next, or null
+     * if there is none.
+     */
+    @SuppressWarnings({"unchecked", "NullAway"}) // A body may return null
     @Nullable
     ResultFuture<?> tell(OperationOutcome outcome, @Nullable Object value, @Nullable Throwable failure) {
         if (outcome == OperationOutcome.SUCCEEDED) {
@@ -292,7 +303,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
         return result;
     }
 
-    /** As {@link #tell}, for the end of the operation. A future that is made later finds the report. */
+    /** Like {@link #completeResult}, for the final report. A future that is created later reads the report itself. */
     @Nullable
     ResultFuture<?> complete(OperationReport over) {
         ResultFuture<OperationReport> future = settled;
@@ -308,14 +319,17 @@ final class OperationCall<T extends @Nullable Object> extends Turn
         return ofResult != null && ofResult.hasStages() || ofEnd != null && ofEnd.hasStages();
     }
 
-    /** Whether its body, its rollback or its transaction has called {@link System#exit}. Under the lock of the executor. */
+    /**
+     * Whether the operation's body, rollback or transaction has called {@link System#exit}. Must be called under the
+     * executor's lock.
+     */
     boolean isExiting() {
         RunningBody rollback = undoing;
         RunningBody code = rollback == null ? inside : rollback;
         return code != null && (thread != null || awaitsTransaction) && code.isExiting();
     }
 
-    /** Wakes the thread that waits for its turn. Under the lock of the executor. */
+    /** Wakes the thread that is waiting for this operation's turn. Must be called under the executor's lock. */
     void signalTurn() {
         if (granted != null) {
             granted.signal();
@@ -327,8 +341,8 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     }
 
     /**
-     * The leases to give back when it is done. A lease under which something may yet be undone goes to the outer
-     * operation. Under the lock of the executor.
+     * Returns the leases to release when the operation is done. A lease that a later rollback may still need is
+     * transferred to the outer operation. Must be called under the executor's lock.
      */
     List<CallLease> takeLeases() {
         List<CallLease> own = keptLeases;
@@ -345,7 +359,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
         return lease == null ? own : with(own, lease);
     }
 
-    /** Its lease, or that of an operation in which it is nested; null if there is none. */
+    /** Returns the lease of this operation or of the nearest enclosing one, or null if there is none. */
     @Nullable
     CallLease nearestLease() {
         OperationCall<?> at = this;

@@ -2,7 +2,10 @@ package io.coordination.operation;
 
 import java.util.concurrent.CancellationException;
 
-/** Thrown when an operation was cancelled. Its body may still be inside; its rollback runs after it has left. */
+/**
+ * Thrown when an operation was cancelled. Its body may still be running, and its rollback runs after the body has
+ * returned.
+ */
 public final class OperationCancelledException extends CancellationException {
 
     private static final long serialVersionUID = 1L;

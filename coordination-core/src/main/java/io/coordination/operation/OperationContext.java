@@ -6,70 +6,79 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The view that a body has of its operation.
+ * Gives a body access to its operation.
  *
- * <p>Threads: every method may be called from any thread while the body is inside.
+ * <p>All methods may be called from any thread while the body is running.
  */
 public interface OperationContext {
 
     /** {@return the id of the operation} */
     String id();
 
-    /** {@return what kind of operation it is} */
+    /** {@return the name, which identifies the kind of operation} */
     String name();
 
-    /** {@return the number of the attempt, 1 for the first one} */
+    /** {@return the attempt number, starting at 1} */
     int attempt();
 
     /**
-     * {@return an id that this call and its rollback share} Pass it to a remote system as the key of the work. For a durable operation it is unique
-     * among all instances: a later call with the same {@link #id()} has another one, and retries within one call have the same. For other
-     * operations it is the {@link #id()}.
+     * {@return an id that this call and its rollback share} Pass it to a remote system as the key that identifies the
+     * work. For a durable operation it is unique across all instances: a later call with the same {@link #id()} has a
+     * different attempt id, and retries within one call have the same one. For other operations it equals
+     * {@link #id()}.
      */
     default String attemptId() {
         return id();
     }
 
-    /** {@return whether the body is to end: its time is up, it was cancelled, or its lease is lost} Once true it stays true. */
+    /**
+     * {@return whether the body should stop because it timed out, was cancelled or lost its lease} Once true, it
+     * remains true.
+     */
     boolean isCancelled();
 
-    /** {@return why the body is to end; null if it is not} */
+    /** {@return the reason why the body should stop, or null if it should continue} */
     @Nullable
     Throwable cancellation();
 
     /**
-     * Runs {@code action} once when the body is to end, on a thread of the executor; at once on the calling thread if it
-     * is cancelled already. For what an interrupt does not reach: closing a socket, cancelling a statement.
+     * Runs {@code action} once, on a thread of the executor, when the body should stop. If the operation is already
+     * cancelled, the action runs immediately on the calling thread. Use this for work that an interrupt cannot stop,
+     * for example to close a socket or cancel a statement.
      */
     void onCancel(Runnable action);
 
-    /** {@return the time that the body has left; empty if it is not limited} Zero once it is over. */
+    /**
+     * {@return the time remaining for the body, or empty if there is no limit} It is zero once the time has elapsed.
+     */
     Optional<Duration> remaining();
 
-    /** {@return the lease of the operation, or of the one within which it runs; empty if there is none} */
+    /** {@return the lease of this operation or of an enclosing one, or empty if there is none} */
     Optional<Lease> lease();
 
     /**
-     * Makes this the {@linkplain AtomicOperationExecutor#current() operation of the calling thread}, for each stretch of an asynchronous body that moves
-     * between threads, such as a coroutine. Operations that the thread starts meanwhile are nested in this one.
+     * Makes this the {@linkplain AtomicOperationExecutor#current() current operation of the calling thread}. Intended
+     * for each segment of an asynchronous body that moves between threads, such as a coroutine. Operations that the
+     * thread starts in the meantime are nested in this one.
      *
-     * @return the action that undoes this, to be run on the same thread
+     * @return an action that reverts this, which must be run on the same thread
      */
     default Runnable attach() {
         return () -> {};
     }
 
     /**
-     * Runs another operation within this turn, without queueing; its time ends with this one's. If it succeeds and this
-     * one fails later, it is rolled back then. As {@link AtomicOperationExecutor#execute} on the thread of the body.
+     * Runs another operation within this turn, without queueing it and subject to this operation's time limit. If the
+     * nested operation succeeds and this one fails later, the nested operation is rolled back. Equivalent to calling
+     * {@link AtomicOperationExecutor#execute} on the body's thread.
      *
-     * @throws IllegalStateException if this body has left
+     * @throws IllegalStateException if this body has already returned
      * @throws InterruptedException if the calling thread was interrupted while waiting
      */
     <T extends @Nullable Object> T execute(Operation<T> operation) throws InterruptedException;
 
     /**
-     * As {@link #execute}, and returns when the body of an asynchronous operation has been started.
+     * Like {@link #execute}, but returns as soon as the body of an asynchronous operation has been started.
      *
      * @throws InterruptedException if the calling thread was interrupted while waiting
      */

@@ -3,15 +3,16 @@ package io.coordination.operation;
 import java.util.Map;
 
 /**
- * The numbers of operations by state.
+ * The number of operations in each state.
  *
- * @param queued operations whose turn has not come, by the priority in force
- * @param waiting operations that wait for their dependencies
- * @param running operations that have their turn, without abandoned and nested ones
- * @param abandoned operations whose body does not leave
- * @param blocked whether abandoned ones have all slots, or all slots for operations that are not critical, and others are queued
- * @param remaining free places in the queue, those for critical operations included
- * @param remembered ids of operations that are over and on which others may still depend
+ * @param queued the operations waiting for their turn, by effective priority
+ * @param waiting the operations waiting for their dependencies
+ * @param running the operations that have their turn, excluding abandoned and nested ones
+ * @param abandoned the operations whose body has not returned after cancellation
+ * @param blocked whether operations are queued while abandoned ones occupy all slots, or all slots for non-critical
+ *     operations
+ * @param remaining the remaining queue capacity, including the capacity reserved for critical operations
+ * @param remembered the retained ids of finished operations, on which others may still depend
  */
 public record OperationCounts(
         Map<Priority, Integer> queued,

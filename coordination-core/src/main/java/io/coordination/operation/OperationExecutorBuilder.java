@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Builds an {@link AtomicOperationExecutor}. Every part has a default. Not safe for several threads. */
+/** Builds an {@link AtomicOperationExecutor}. Every setting has a default. Not thread-safe. */
 public final class OperationExecutorBuilder {
 
     String name = "operations";
@@ -44,48 +44,54 @@ public final class OperationExecutorBuilder {
     OperationSurroundings surroundings = (id, operation) -> OperationSurroundings.Surrounding.NONE;
     final List<OperationObserver> observers = new ArrayList<>();
 
-    /** The name in logs and meters; not blank. */
+    /** Sets the name used in logs and meters, which must not be blank. */
     public OperationExecutorBuilder name(String value) {
         name = Operation.requireValid("The name of an executor", value);
         return this;
     }
 
-    /** How many operations run at a time; of more than one, one slot is kept for critical operations. Default 1. */
+    /**
+     * Sets the number of operations that run concurrently. If it is greater than one, one slot is reserved for critical
+     * operations. Defaults to 1.
+     */
     public OperationExecutorBuilder concurrency(int value) {
         concurrency = requirePositive("concurrency", value);
         return this;
     }
 
-    /** How many operations may wait for their turn or for others. Default 1,024. */
+    /** Sets the number of operations that may wait for their turn or for other operations. Defaults to 1,024. */
     public OperationExecutorBuilder queueCapacity(int value) {
         queueCapacity = requirePositive("queueCapacity", value);
         return this;
     }
 
-    /** How many of these places only critical operations get. Default a tenth. */
+    /** Sets how much of the queue capacity is reserved for critical operations. Defaults to a tenth. */
     public OperationExecutorBuilder reservedForCritical(int value) {
         if (value < 0) {
-            throw new IllegalArgumentException("reservedForCritical is not negative, but was " + value + ".");
+            throw new IllegalArgumentException("reservedForCritical must not be negative, but was " + value + ".");
         }
         reservedForCritical = value;
         return this;
     }
 
-    /** The policy for an operation for which there is no room. Default {@link WhenFull#REJECT}. */
+    /**
+     * Sets the policy for an operation that is submitted while the queue is full. Defaults to {@link WhenFull#REJECT}.
+     */
     public OperationExecutorBuilder whenFull(WhenFull value) {
         whenFull = Objects.requireNonNull(value, "whenFull");
         return this;
     }
 
-    /** How long one waits for room with {@link WhenFull#WAIT}. Default 10 s. */
+    /** Sets how long a caller waits for queue capacity with {@link WhenFull#WAIT}. Defaults to 10 s. */
     public OperationExecutorBuilder offerTimeout(Duration value) {
         offerTimeout = requirePositive("offerTimeout", value);
         return this;
     }
 
     /**
-     * The waiting time that a level of priority is worth: an operation that has waited longer by this comes before one
-     * of the next higher priority. Zero for strict priorities, under which low ones may starve. Default 30 s.
+     * Sets the waiting time that equals one priority level. An operation that has waited this much longer runs before
+     * an operation of the next higher priority. Zero makes priorities strict, so that low-priority operations may
+     * starve. Defaults to 30 s.
      */
     public OperationExecutorBuilder agingInterval(Duration value) {
         OperationOptions.requireNotNegative("agingInterval", value);
@@ -93,52 +99,59 @@ public final class OperationExecutorBuilder {
         return this;
     }
 
-    /** How many ids of operations that are over stay known to their dependents, and for how long. Default 10,000, 10 min. */
+    /**
+     * Sets how many ids of finished operations are retained for their dependents, and for how long. Defaults to 10,000
+     * and 10 min.
+     */
     public OperationExecutorBuilder remember(int ids, Duration duration) {
         rememberedIds = requirePositive("the number of remembered ids", ids);
         rememberFor = requirePositive("the time for which ids are remembered", duration);
         return this;
     }
 
-    /** After how long without any movement a stall is reported. Default 60 s. */
+    /** Sets the time without progress after which a stall is reported. Defaults to 60 s. */
     public OperationExecutorBuilder stallThreshold(Duration value) {
         stallThreshold = requirePositive("stallThreshold", value);
         return this;
     }
 
-    /** Whether queued operations run when the executor shuts down; critical ones do in any case. Default false. */
+    /**
+     * Sets whether queued operations still run when the executor shuts down. Critical operations always do. Defaults to
+     * false.
+     */
     public OperationExecutorBuilder runQueuedAtShutDown(boolean value) {
         runQueuedAtShutDown = value;
         return this;
     }
 
-    /** How long operations may go on when the executor shuts down, before they are cancelled. Default 30 s. */
+    /** Sets how long operations may continue during shutdown before they are cancelled. Defaults to 30 s. */
     public OperationExecutorBuilder shutDownTimeout(Duration value) {
         shutDownTimeout = requirePositive("shutDownTimeout", value);
         return this;
     }
 
-    /** The options of operations that set none. */
+    /** Sets the default options for operations. */
     public OperationExecutorBuilder defaultOptions(OperationOptions value) {
         defaultOptions = Objects.requireNonNull(value, "defaultOptions");
         return this;
     }
 
-    /** The clocks; a given {@link #scheduler} must use the same. */
+    /** Sets the time source. A custom {@link #scheduler} must use the same clocks. */
     public OperationExecutorBuilder timeSource(TimeSource value) {
         timeSource = Objects.requireNonNull(value, "timeSource");
         return this;
     }
 
-    /** The timer. One that is given is not closed with the executor. */
+    /** Sets the scheduler. A custom scheduler is not closed with the executor. */
     public OperationExecutorBuilder scheduler(Scheduler value) {
         scheduler = Objects.requireNonNull(value, "scheduler");
         return this;
     }
 
     /**
-     * Where bodies of submitted operations run. Needs a thread for each that runs at a time, and one for each that was
-     * abandoned if its slot is released. Not closed with the executor. Default: threads that are made on demand.
+     * Sets the executor that runs the bodies of submitted operations. It needs one thread for each concurrent
+     * operation, and one for each abandoned operation whose slot is released. It is not closed with this executor. By
+     * default, threads are created on demand.
      */
     public OperationExecutorBuilder workers(Executor value) {
         workers = Objects.requireNonNull(value, "workers");
@@ -146,27 +159,28 @@ public final class OperationExecutorBuilder {
     }
 
     /**
-     * Runs code of callers: stages that build on a result, and actions on a cancellation. These may block, so each task
-     * has to begin at once. Not closed with the executor. Default: threads that are made on demand.
+     * Sets the executor that runs caller code: dependent stages of a result, and cancellation actions. This code may
+     * block, so each task must start immediately. It is not closed with this executor. By default, threads are created
+     * on demand.
      */
     public OperationExecutorBuilder callbacks(Executor value) {
         callbacks = Objects.requireNonNull(value, "callbacks");
         return this;
     }
 
-    /** Gives leases to operations with a lock. */
+    /** Sets the lock manager that provides leases for operations with a lock. */
     public OperationExecutorBuilder locks(DistributedLockManager value) {
         locks = Objects.requireNonNull(value, "locks");
         return this;
     }
 
-    /** Carries the context of the submitting thread to where the code of an operation runs. */
+    /** Sets how the context of the submitting thread is propagated to the threads that run an operation. */
     public OperationExecutorBuilder surroundings(OperationSurroundings value) {
         surroundings = Objects.requireNonNull(value, "surroundings");
         return this;
     }
 
-    /** Adds one observer; may be called several times. */
+    /** Adds an observer. May be called several times. */
     public OperationExecutorBuilder observer(OperationObserver value) {
         observers.add(Objects.requireNonNull(value, "observer"));
         return this;
@@ -191,7 +205,7 @@ public final class OperationExecutorBuilder {
 
     private static int requirePositive(String what, int value) {
         if (value <= 0) {
-            throw new IllegalArgumentException(what + " is positive, but was " + value + ".");
+            throw new IllegalArgumentException(what + " must be positive, but was " + value + ".");
         }
         return value;
     }

@@ -2,7 +2,7 @@ package io.coordination.operation;
 
 import io.coordination.CoordinationException;
 
-/** Carries a checked exception of a body to a caller that cannot declare it. */
+/** Wraps a checked exception thrown by a body, for a caller that cannot declare it. */
 public final class OperationFailedException extends CoordinationException {
 
     private static final long serialVersionUID = 1L;

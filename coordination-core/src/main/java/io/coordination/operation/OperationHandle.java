@@ -4,48 +4,53 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A submitted operation. It ends in two steps: the caller is told the result, and later the body and all rollbacks have
- * ended. Both futures complete exactly once, whatever happens.
+ * A submitted operation. It ends in two stages: first the caller receives the result, and later the body and all
+ * rollbacks finish. Both futures always complete, exactly once.
  *
- * <p>Threads: any. A wait on either future from within an operation of the same executor runs the awaited operation in
- * that turn if its own has not come; if neither could go on, it ends with {@link OperationDeadlockException}. A wait on
- * what was built on them does not.
+ * <p>Thread-safe. If an operation of the same executor waits on either future before the awaited operation's turn has
+ * come, the awaited operation runs in the waiter's turn. If neither could proceed, the wait ends with
+ * {@link OperationDeadlockException}. This does not apply to waiting on dependent stages.
  */
 public interface OperationHandle<T extends @Nullable Object> {
 
-    /** {@return the id that it was given, or one of its own} */
+    /** {@return the assigned or generated id} */
     String id();
 
-    /** {@return what kind of operation it is} */
+    /** {@return the name, which identifies the kind of operation} */
     String name();
 
-    /** {@return where it is now} */
+    /** {@return the current state} */
     OperationState state();
 
     /**
-     * {@return what the caller is told: the result, or what went wrong} A failure is told after the rollback, but
-     * before it in a transaction of the caller; a time-out or a cancellation at once. Completes exceptionally with what
-     * the body threw, {@link OperationTimeoutException}, {@link OperationCancelledException}, {@link
-     * DependencyFailedException} or {@link OperationRejectedException}. Cancelling the future cancels the operation.
+     * {@return a future for the result or failure reported to the caller} A failure is reported after the rollback,
+     * except in a transaction of the caller, where it is reported before. A timeout or cancellation is reported
+     * immediately. The future completes exceptionally with the exception thrown by the body,
+     * {@link OperationTimeoutException}, {@link OperationCancelledException}, {@link DependencyFailedException} or
+     * {@link OperationRejectedException}. Cancelling the future cancels the operation.
      */
     CompletableFuture<T> result();
 
-    /** {@return a future that completes, never exceptionally, when body and rollbacks have ended and the turn has passed on} */
+    /**
+     * {@return a future that completes, never exceptionally, when the body and all rollbacks have finished and the turn
+     * has been passed on}
+     */
     CompletableFuture<OperationReport> settled();
 
     /**
      * Waits for the result.
      *
-     * @throws OperationFailedException around a checked exception of the body; all others come as they are
-     * @throws InterruptedException if the waiting thread was interrupted; the operation goes on
+     * @throws OperationFailedException wrapping a checked exception of the body; unchecked exceptions are thrown as
+     *     they are
+     * @throws InterruptedException if the waiting thread was interrupted, in which case the operation continues
      */
     T await() throws InterruptedException;
 
     /**
-     * Has the operation end. One whose turn has not come never begins; the body of one that runs is interrupted, and
-     * its rollback runs after it has returned.
+     * Cancels the operation. If its turn has not come, it never starts. If it is running, its body is interrupted and
+     * its rollback runs after the body has returned.
      *
-     * @return false if the caller has been told something else already
+     * @return false if a different outcome has already been reported to the caller
      */
     boolean cancel(String reason);
 }

@@ -4,22 +4,26 @@ import io.coordination.lock.LockOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes part in one call of an operation, and may change its outcome. Durable operations write their journal this way. Not for applications.
+ * Participates in one call of an operation and may change its outcome. Durable operations use an interceptor to write
+ * their journal. Not intended for application code.
  *
- * <p>Threads: called on the threads that run the call, one at a time. Blocking: may block.
+ * <p>The methods are called on the threads that run the call, one at a time, and may block.
  */
 public interface OperationInterceptor {
 
-    /** Belongs to an {@link Operation}, and creates the interceptor of each call. */
+    /** Belongs to an {@link Operation} and creates an interceptor for each call. */
     interface Factory {
 
-        /** Called on the thread of the body, when the call has its turn and its lease. */
+        /** Called on the body's thread once the call has its turn and its lease. */
         OperationInterceptor create(InterceptedCall call);
 
-        /** {@return whether a call may join one with the same id} If not, it is refused as a duplicate. */
+        /** {@return whether a call may join another call with the same id} If not, it is refused as a duplicate. */
         boolean mayJoin(Factory other);
 
-        /** {@return whether the application has declared a rollback} If not, the one that the operation has is not reported. */
+        /**
+         * {@return whether the application has declared a rollback} If not, the operation's internal rollback is not
+         * reported.
+         */
         boolean hasRollback();
 
         /** {@return the options with which a lock of the operation is acquired} */
@@ -27,31 +31,34 @@ public interface OperationInterceptor {
     }
 
     /**
-     * The end of a body.
+     * The result of a body.
      *
-     * @param failure null if the body has returned the value
+     * @param failure the failure, or null if the body returned the value
      */
     record Result(@Nullable Object value, @Nullable Throwable failure) {}
 
-    /** Called before each attempt. Returns a result in place of the body's, or null to run the body. If it throws, the body does not run. */
+    /**
+     * Called before each attempt. Returns a result to use instead of running the body, or null to run the body. If this
+     * method throws, the body does not run.
+     */
     default @Nullable Result beforeBody() throws InterruptedException {
         return null;
     }
 
-    /** Called when an attempt has returned or thrown, or its stage has completed. Returns the result that counts. */
+    /** Called when an attempt has returned or thrown, or its stage has completed. Returns the effective result. */
     Result afterBody(Result result);
 
-    /** Called in place of the operation's rollback. */
+    /** Called instead of the operation's rollback. */
     default void undo(Rollback rollback, RollbackContext context) throws Exception {
         rollback.undo(context);
     }
 
-    /** An operation with a rollback and without an interceptor begins directly within this one. */
+    /** Called when an operation that has a rollback but no interceptor starts directly within this one. */
     default void nested(String name) {}
 
     /** Called after all rollbacks, before the leases are released. Not called if the executor is closed first. Must not throw. */
     void ended();
 
-    /** As {@link OperationContext#attemptId}. */
+    /** See {@link OperationContext#attemptId}. */
     String attemptId();
 }

@@ -4,39 +4,45 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Learns what happens to the operations of one executor: for metrics, history, events.
+ * Observes the operations of one executor, for example for metrics, history or events.
  *
- * <p>Threads: called from any thread, for one operation in order. Blocking: must not. Failure: what it throws is logged and
- * changes nothing.
+ * <p>The methods may be called from any thread, in order for each operation, and must not block. Exceptions are logged
+ * and otherwise ignored.
  */
 public interface OperationObserver {
 
-    /** An operation was refused. There is no handle, and nothing else is told of it. */
+    /** Called when an operation was rejected. It has no handle, and no further events are reported for it. */
     default void rejected(String name, OperationRejectedException refusal) {}
 
     /**
-     * The turn of an operation came, or the operation began within the turn of another one.
+     * Called when an operation's turn has come, or it has started within the turn of another operation.
      *
-     * @param priority the one in force
-     * @param waited since it was submitted
+     * @param priority the effective priority
+     * @param waited the time since it was submitted
      */
     default void started(String id, String name, Priority priority, Duration waited) {}
 
-    /** The body of an operation did not leave in time after it was told to. {@link #settled} follows when it does. */
+    /**
+     * Called when the body of an operation has not returned in time after being signaled to stop. {@link #settled}
+     * follows when it returns.
+     */
     default void abandoned(OperationStatus status) {}
 
     /**
-     * A rollback did not leave in time after it was told to; {@link #abandoned} is told as well. {@link #rolledBack}
-     * follows when it does.
+     * Called, in addition to {@link #abandoned}, when a rollback has not returned in time after being signaled to stop.
+     * {@link #rolledBack} follows when it returns.
      */
     default void rollbackAbandoned(RollbackReport soFar) {}
 
-    /** A rollback is over. */
+    /** Called when a rollback has finished. */
     default void rolledBack(RollbackReport report) {}
 
-    /** An operation is over. Told once of each that was not refused. */
+    /** Called when an operation has finished, exactly once for each operation that was not rejected. */
     default void settled(OperationReport report) {}
 
-    /** Nothing has moved for so long although operations are queued: the running ones may wait for each other. */
+    /**
+     * Called when there has been no progress for the given time although operations are queued. The running operations
+     * may be waiting for each other.
+     */
     default void stalled(Duration since, List<OperationStatus> running) {}
 }
