@@ -8,14 +8,20 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The rollbacks of one operation, the last one to be completed first: which one runs, and how each has ended. */
+/**
+ * The rollbacks of one operation, run in reverse order of completion. Tracks which rollback is running, and how each
+ * has ended.
+ */
 final class Undoing {
 
-    /** An operation that may have to be undone. Without a rollback, only its dependents learn that it does not count. */
+    /**
+     * An operation that may have to be rolled back. If it has no rollback, the only effect is that its dependents learn
+     * that it did not succeed.
+     */
     record Compensation(
             Turn turn, BodyOutcome body, @Nullable Object result) {}
 
-    /** In the order of their completion. */
+    /** In order of completion. */
     List<Compensation> compensations = List.of();
 
     List<RollbackReport> reports = List.of();
@@ -52,7 +58,7 @@ final class Undoing {
         return last;
     }
 
-    /** How long to wait before the next attempt; -1 if there is to be none. */
+    /** Returns the delay before the next attempt, or -1 if there is no further attempt. */
     long pauseAfter(@Nullable Throwable thrown, boolean wasRun, long now) {
         ran += wasRun ? 1 : 0;
         long pause = options().backoffNanos(attempt);
@@ -63,14 +69,14 @@ final class Undoing {
     void end(@Nullable Throwable thrown, long now) {
         OperationInterceptor.Factory interceptor = turn().operation.interceptor();
         if (interceptor == null ? turn().operation.rollback() != null : interceptor.hasRollback()) {
-            // The journal of an intercepted operation repeats the rollback, and knows whether it may
+            // For an intercepted operation, the journal retries the rollback and decides whether that is allowed
             boolean mayRepeat = thrown != null && !isDurable();
             reports = Turn.with(reports, report(ran, isStopped, thrown, mayRepeat ? again() : null, now));
         }
     }
 
-    void giveUp(Throwable why, long now) {
-        reports = Turn.with(reports, report(ran, true, why, null, now));
+    void giveUp(Throwable failure, long now) {
+        reports = Turn.with(reports, report(ran, true, failure, null, now));
     }
 
     RollbackReport soFar(long now) {
@@ -96,7 +102,7 @@ final class Undoing {
         return turn().operation.interceptor() != null;
     }
 
-    @SuppressWarnings("try") // the scope is only closed
+    @SuppressWarnings("try") // the scope is not referenced, only closed
     private Operation<?> again() {
         Turn turn = turn();
         Rollback rollback = Objects.requireNonNull(turn.operation.rollback());
@@ -118,14 +124,14 @@ final class Undoing {
         return again;
     }
 
-    /** Whether the time of the current one is up; true only once. */
+    /** Returns whether the current rollback has timed out. Returns true only once. */
     boolean isToStop(long now) {
         boolean stops = now >= by && !isStopped;
         isStopped |= stops;
         return stops;
     }
 
-    /** When the time of the current one is up; {@link Alarm#NEVER} if it was told to stop. */
+    /** Returns the deadline of the current rollback, or {@link Alarm#NEVER} if it has already been asked to stop. */
     long stopAt() {
         return isStopped ? Alarm.NEVER : by;
     }

@@ -9,15 +9,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns if a body seems to wait for an operation that it submitted, in a way that the executor does not see: for a
- * stage that was built on several results, for instance. Such a wait lends no turn. If the other operation needs the
- * turn of this one, both wait until the time of this one is up. Guarded by the lock of the executor.
+ * Logs a warning if a body seems to wait for an operation that it submitted in a way that the executor cannot track,
+ * for example on a stage that combines several results. Such a wait does not lend the turn. If the other operation
+ * needs this operation's turn, both wait until this operation times out. Guarded by the executor's lock.
  */
 final class UnseenWaits {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
 
-    /** How many submitted operations are watched. A body that waits for more waits for one of these. */
+    /**
+     * The maximum number of submitted operations to watch. A body that waits for more operations also waits for one of
+     * these.
+     */
     private static final int MOST = 100;
 
     private static final long SHORTEST_INTERVAL = 1_000_000;
@@ -32,7 +35,7 @@ final class UnseenWaits {
         this.longestInterval = longestInterval.toNanos();
     }
 
-    /** Watches more operations. Returns when to check. */
+    /** Adds operations to watch. Returns the time of the next check. */
     long add(List<OperationCall<?>> more, long now) {
         if (submitted.size() >= MOST) {
             submitted.removeIf(other -> !other.hasNotBegun());
@@ -44,14 +47,14 @@ final class UnseenWaits {
         return due;
     }
 
-    /** Half of the time that the body has left, so that there is a warning before it is up. */
+    /** Schedules the check after half of the body's remaining time, so that the warning comes before the timeout. */
     private long next(long now) {
         long by = call.begun().bodyBy;
         long left = by == Alarm.NEVER ? longestInterval : Math.min(longestInterval, (by - now) / 2);
         return left < SHORTEST_INTERVAL ? Alarm.NEVER : now + left;
     }
 
-    /** Checks if that is due. Returns when to check again. */
+    /** Runs the check if it is due. Returns the time of the next check. */
     long check(long now) {
         if (now >= due) {
             submitted.removeIf(other -> !other.hasNotBegun());
@@ -64,7 +67,10 @@ final class UnseenWaits {
         return due;
     }
 
-    /** The first submitted operation with stages of callers, if the thread of the body waits and lends no turn; else null. */
+    /**
+     * Returns the first submitted operation with dependent stages if the body's thread is waiting without lending its
+     * turn, otherwise null.
+     */
     private @Nullable OperationCall<?> awaited() {
         RunningBody inside = call.inside;
         boolean waits = call.begun().isBodyInside() && call.waits.isEmpty() && inside != null && inside.isIdle();
@@ -78,10 +84,7 @@ final class UnseenWaits {
 
     private void warn(OperationCall<?> awaited) {
         log.warn(
-                "The operation {} ({}) seems to wait for {} ({}), which it has submitted and whose turn has not"
-                        + " come. It does so in a way that lends no turn: if that one needs the turn of this one, both wait"
-                        + " until the time of this one is up. Wait for each with await(), get() or join() of its handle or its"
-                        + " result(), not of what was built on that; or run it with OperationContext.execute(...).",
+                "The operation {} ({}) seems to wait for {} ({}), which it has submitted and which has" + " not had its turn yet. This kind of wait does not lend the turn: if the submitted" + " operation needs the turn of the waiting one, both wait until the waiting one times" + " out. Wait for each operation with await(), get() or join() on its handle or its" + " result(), not on a stage derived from them, or run it with" + " OperationContext.execute(...).",
                 call.id,
                 call.name(),
                 awaited.id,

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One run of code of users on the calling thread: of the body of an operation, or of a rollback. */
+/** One execution of user code on the calling thread: either the body of an operation or a rollback. */
 final class UserCode {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
@@ -20,10 +20,13 @@ final class UserCode {
     private final CallingThreads threads;
     private final OperationCall<?> call;
 
-    /** Whether the code was begun; what comes before it may fail as well. */
+    /** Whether the user code has started. The setup that precedes it may fail too. */
     boolean reached;
 
-    /** Whether an interceptor has not let the rollback begin. Its exception then says why, and has no stack of interest. */
+    /**
+     * Whether an interceptor prevented the rollback from starting. Its exception then states the reason, and its stack
+     * trace is of no interest.
+     */
     private boolean isHeldBack;
 
     @Nullable
@@ -34,7 +37,7 @@ final class UserCode {
         this.call = call;
     }
 
-    /** Runs the body under its lease. Returns what it returns; null if it throws. */
+    /** Runs the body under its lease. Returns the body's result, or null if it throws. */
     @Nullable
     Object runBody() {
         RunningBody inside = new RunningBody(interruptible(), outerBody());
@@ -59,18 +62,19 @@ final class UserCode {
         return thrown == null ? result : null;
     }
 
-    @SuppressWarnings("try") // closing the frame is its use
+    @SuppressWarnings("try") // the frame is not referenced, only closed
     private @Nullable Object runUnderLease() throws Exception {
         if (call.lease == null) {
             return run();
         }
         Lease held = call.lease.forBody(loss -> call.owner.cancel(call, loss));
         Object result = null;
-        // If the lease is lost, closing the frame throws that, or adds it to what the body throws.
+        // If the lease is lost, closing the frame throws LeaseLostException, or adds it to the body's exception as
+        // suppressed.
         try (LeaseFrame frame = held.enter()) {
             result = run();
         } catch (LeaseLostException lost) {
-            // The stage of an asynchronous body says when the work has ended. Nothing is undone before.
+            // The stage of an asynchronous body signals when the work has ended. Nothing is rolled back before that.
             if (!call.operation.isAsync() || !(result instanceof CompletionStage<?>)) {
                 throw lost;
             }
@@ -88,7 +92,7 @@ final class UserCode {
         Object result = call.operation.run(call);
         if (result == null && call.operation.isAsync()) {
             throw new NullPointerException(
-                    "The operation " + call + " returned null instead of a stage that says when it is done.");
+                    "The operation " + call + " returned null instead of a stage that signals its completion.");
         }
         return result;
     }
@@ -106,7 +110,7 @@ final class UserCode {
         return call.interceptor;
     }
 
-    /** Runs a rollback. The cause that ended the body does not interrupt it. */
+    /** Runs a rollback, shielded from the interrupt that ended the body. */
     void runRollback(OperationCall<?> undoes, Rollback own, RollbackContext context) {
         OperationInterceptor interceptor = undoes.interceptor;
         Rollback rollback = interceptor == null ? own : given -> intercept(interceptor, own, given);
@@ -156,7 +160,7 @@ final class UserCode {
         isHeldBack = false;
     }
 
-    @SuppressWarnings("try") // closing the frame is its use
+    @SuppressWarnings("try") // the frame is not referenced, only closed
     private void undoUnder(Lease lease, Rollback rollback, RollbackContext context) throws Exception {
         try (LeaseFrame frame = lease.enter()) {
             reached = true;
@@ -167,7 +171,7 @@ final class UserCode {
     private InterruptibleThread interruptible() {
         for (OperationCall<?> at = call; at != null; at = (OperationCall<?>) at.outer) {
             if (at != call && undoingHere(at) != null) {
-                // The shield of that rollback does not shield operations nested in it.
+                // That rollback's shield does not extend to operations nested in it.
                 break;
             }
             InterruptibleThread thread = at.interruptible;
@@ -181,7 +185,7 @@ final class UserCode {
         return mine;
     }
 
-    /** The body or rollback of the outer operation, if the calling thread runs it. */
+    /** Returns the body or rollback of the outer operation if it is running on the calling thread. */
     private @Nullable RunningBody outerBody() {
         OperationCall<?> outer = (OperationCall<?>) call.outer;
         if (outer == null) {
@@ -203,7 +207,7 @@ final class UserCode {
         try {
             return of.surrounding.enter();
         } catch (RuntimeException | Error failed) {
-            log.error("The surrounding of {} could not be put in place; the operation runs without it", of, failed);
+            log.error("The context of {} could not be restored; the operation runs without it", of, failed);
             return Scope.NONE;
         }
     }
@@ -212,7 +216,7 @@ final class UserCode {
         try {
             scope.close();
         } catch (RuntimeException | Error failed) {
-            log.error("The surrounding of {} could not be taken away", call, failed);
+            log.error("The context of {} could not be cleared", call, failed);
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.coordination.operation;
 
-/** The cause for which the thread of an operation waits. */
+/** The reason why an operation's thread is waiting. */
 sealed interface Wait {
 
-    /** The end of another operation. */
+    /** A wait for another operation to end. */
     record OnTurn(Turn turn) implements Wait {}
 
     record OnKey(String key) implements Wait {}

@@ -10,9 +10,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which operations wait for which. All that is reached from a wait has to happen before it can end. So if the search
- * reaches the waiting operation itself, that one can never go on; and if it reaches a queued operation, that one can
- * have the turn meanwhile.
+ * The graph of which operations wait for which. Everything reachable from a wait must happen before that wait can end.
+ * If the search reaches the waiting operation itself, that operation is deadlocked. If it reaches a queued operation,
+ * that operation can borrow the turn in the meantime.
  */
 final class WaitGraph {
 
@@ -54,7 +54,7 @@ final class WaitGraph {
         return lendTo == null ? new Unblocking.Await() : new Unblocking.Lend(lendTo);
     }
 
-    /** The operation that has to give back the key of a queued one first; null if none has to. */
+    /** Returns the operation that must first release the key of a queued operation, or null if there is none. */
     private @Nullable Turn holderFor(Turn queued) {
         Turn holder = queued.key == null ? null : queue.holder(queued.key);
         if (queued.key == null || holder != blocked.root) {

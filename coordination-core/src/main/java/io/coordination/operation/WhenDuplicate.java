@@ -1,11 +1,11 @@
 package io.coordination.operation;
 
-/** The policy for a new operation whose id belongs to one that is not over yet. */
+/** The policy for a new operation whose id belongs to an operation that has not ended yet. */
 public enum WhenDuplicate {
-    /** The new one is refused. */
+    /** The new operation is rejected. */
     REJECT,
-    /** The new one does not run: its caller gets the handle of the other one. */
+    /** The new operation does not run. Its caller gets the handle of the existing operation. */
     JOIN,
-    /** The other one is cancelled if its turn has not come yet; if it has, the new one is refused. */
+    /** The existing operation is cancelled if it has not had its turn yet. Otherwise the new operation is rejected. */
     REPLACE
 }

@@ -2,10 +2,16 @@ package io.coordination.operation;
 
 /** The policy for a new operation while the queue is full. */
 public enum WhenFull {
-    /** It is refused. */
+    /** The new operation is rejected. */
     REJECT,
-    /** Its caller waits for a place, for a limited time. An operation that is submitted within another one is refused. */
+    /**
+     * The caller waits a limited time for space in the queue. An operation that is submitted from within another
+     * operation is rejected.
+     */
     WAIT,
-    /** The youngest operation of the lowest priority makes room if that priority is lower; if none is lower, it is refused. */
+    /**
+     * The most recently queued operation with the lowest priority is evicted if its priority is lower than that of the
+     * new operation. Otherwise the new operation is rejected.
+     */
     EVICT_LOWEST
 }

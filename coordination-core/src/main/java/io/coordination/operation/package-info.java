@@ -1,10 +1,10 @@
 /**
- * Operations that take their turn one at a time, or one at a time for each key: their order, their time limits, and
- * their rollbacks.
+ * Operations that run one at a time, or one at a time per key, with ordering, timeouts and rollbacks.
  *
- * <p>An application submits an {@link io.coordination.operation.Operation} to an {@link
- * io.coordination.operation.AtomicOperationExecutor}. State machines without threads or clocks decide everything:
- * {@code Turns} which operation is next, {@code Run} what becomes of it. {@code Lifecycle} connects them.
+ * <p>An application submits an {@link io.coordination.operation.Operation} to an
+ * {@link io.coordination.operation.AtomicOperationExecutor}. All decisions are made by state machines without threads
+ * or clocks: {@code Turns} selects the next operation, and {@code Run} determines its outcome. {@code Lifecycle}
+ * connects them.
  */
 @NullMarked
 package io.coordination.operation;

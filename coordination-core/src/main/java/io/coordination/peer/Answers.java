@@ -4,11 +4,11 @@ import io.coordination.ProcessId;
 import io.coordination.peer.PeerMessage.Refused;
 import io.coordination.peer.PeerMessage.Standing;
 
-/** Sends the answers of one voter, for all its records. */
+/** Sends the responses of one voter, for all its records. */
 final class Answers {
 
     final Membership member;
-    /** No base at or below it is granted, for any resource. */
+    /** No base at or below this value is granted for any resource. */
     long floorOfAll;
 
     Answers(Membership member, long floor) {

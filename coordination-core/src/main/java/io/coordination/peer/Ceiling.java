@@ -4,8 +4,9 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The highest base that a voter may grant: its next process must find it stored. It is raised ahead of need, so that no request waits for the disk,
- * and only by little, so that a restart does not carry bases far ahead of the clocks.
+ * The highest base that a voter may grant, which must be stored so that the voter's next process finds it. The ceiling
+ * is raised in advance, so that no request waits for the disk, and only in small steps, so that a restart does not push
+ * bases far ahead of the clocks.
  */
 final class Ceiling {
 
@@ -18,9 +19,11 @@ final class Ceiling {
     private @Nullable String failure;
 
     /**
-     * @param atStart what the process before has stored
-     * @param ahead how far above what is needed it is raised, in microseconds
-     * @param raise stores a bound; {@link #raised} or {@link #failed} says what became of it
+     * Creates a ceiling.
+     *
+     * @param atStart the value that the previous process stored
+     * @param ahead how far above the required value the ceiling is raised, in microseconds
+     * @param raise stores a bound; the outcome is reported through {@link #raised} or {@link #failed}
      */
     Ceiling(long atStart, long ahead, LongConsumer raise) {
         this.stored = atStart;
@@ -29,12 +32,15 @@ final class Ceiling {
         this.raise = raise;
     }
 
-    /** Nothing is stored: a restarted voter relies on its wall clock. */
+    /** Returns a ceiling that is not stored, in which case a restarted voter relies on its wall clock. */
     static Ceiling none() {
         return new Ceiling(UNBOUNDED, 0, bound -> {});
     }
 
-    /** No process of this voter has granted a base above it; the least number if nothing is stored. */
+    /**
+     * Returns a value above which no process of this voter has granted a base, or {@code Long.MIN_VALUE} if nothing is
+     * stored.
+     */
     long floor() {
         return stored == UNBOUNDED ? Long.MIN_VALUE : stored;
     }
@@ -55,7 +61,7 @@ final class Ceiling {
         failure = null;
     }
 
-    /** Returns whether the attempt before had succeeded. */
+    /** Records a failure. Returns whether the previous attempt had succeeded. */
     boolean failed(String reason) {
         boolean news = failure == null;
         asked = stored;
@@ -63,7 +69,7 @@ final class Ceiling {
         return news;
     }
 
-    /** Why the last attempt to raise it failed; null if it did not. */
+    /** Returns the reason why the last attempt to raise the ceiling failed, or null if it succeeded. */
     @Nullable
     String failure() {
         return failure;

@@ -19,8 +19,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One acquisition of one resource, as its process sees it: wanted, then held, until it is released or its authority is over. A
- * grant is worth the stamp it echoes plus the length of the lease, and nothing else; a majority is a set of voters.
+ * One acquisition of one resource, from the perspective of its process. It is first requested and then held, until it
+ * is released or its validity ends. A grant is valid only from the stamp that it echoes, for the length of the lease. A
+ * majority is counted by distinct voters.
  */
 final class Claim {
 
@@ -31,19 +32,22 @@ final class Claim {
     private final long lease;
     final Votes votes;
 
-    /** Grants that answer anything older belong to what was released before. */
+    /** Grants that echo this stamp or an older one belong to an earlier, released claim. */
     final long freeMark;
 
     long base;
 
-    /** The stamp from which the authority counts; null while it is only wanted. */
+    /** The stamp from which the validity is measured; null while the lease is only requested. */
     @Nullable
     Moment countsFrom;
 
     boolean over;
     boolean disowned;
 
-    /** Whether the lock manager knows that it is held. If it does not come for it in time, it is given back. */
+    /**
+     * Whether the lock manager knows that the lease is held. If the manager does not collect the lease in time, it is
+     * released.
+     */
     boolean collected;
 
     private long collectBy;
@@ -51,7 +55,7 @@ final class Claim {
     private long backOff;
     private final Replies replies = new Replies(this);
 
-    /** Only an answer to a request with this stamp or a later one renews the lease. */
+    /** Only a response to a request with this stamp or a later one renews the lease. */
     long renewStamp = Long.MIN_VALUE;
 
     Claim(Requests requests, Consumer<Claim> onEnd, LeaseRequest request, Moment now) {
@@ -65,9 +69,9 @@ final class Claim {
         this.votes = new Votes(requests.member.group());
     }
 
-    // ---- calls of the lock manager
+    // ---- calls from the lock manager
 
-    /** The requester has checked that the claim is not over. */
+    /** The requester has checked that the claim has not ended. */
     void acquire(Consumer<? super AcquireAnswer> answer, Moment now) {
         replies.toAcquire(answer, now);
         if (isHeld()) {
@@ -98,15 +102,15 @@ final class Claim {
     }
 
     /**
-     * The claim is not reliable any more. It is given back when the next renewal has said so, or when it has run out. Returns whether the process may
-     * act on it until then.
+     * Marks the claim as no longer reliable. It is released once the next renewal has reported this, or when it
+     * expires. Returns whether the process may still act on it until then.
      */
     boolean disown() {
         disowned = isHeld() && collected && !replies.isRenewalAwaited();
         return disowned;
     }
 
-    /** Returns the stamp of its {@code Free}. */
+    /** Releases the claim, and returns the stamp of its {@code Free} message. */
     Moment release(@Nullable String next, Moment now) {
         onEnd.accept(this);
         over = true;
@@ -118,7 +122,7 @@ final class Claim {
         return stamp;
     }
 
-    // ---- from the voters: the requester has checked that the claim is not over
+    // ---- from the voters: the requester has checked that the claim has not ended
 
     void granted(Vote vote, long incarnation, Grant grant, Moment now) {
         if (disowned || !isNews(vote, incarnation, grant)) {
@@ -187,7 +191,7 @@ final class Claim {
 
     // ---- rules
 
-    /** So many different voters, with the same base. */
+    /** Returns the number of distinct voters that must grant the same base. */
     int quorum() {
         return requests.member.group().quorum();
     }
@@ -196,7 +200,10 @@ final class Claim {
         return lease - times().margin();
     }
 
-    /** A grant counts if it answers what was asked since the last release and yield, and its voter was not replaced since. */
+    /**
+     * A grant counts if it responds to a request sent since the last release and yield, and its voter has not been
+     * replaced since.
+     */
     boolean counts(Vote vote) {
         Moment echo = vote.echo;
         return echo != null
@@ -213,20 +220,23 @@ final class Claim {
                 && (vote.echo == null || vote.echo.nanos() < grant.echo().nanos() || vote.incarnation < incarnation);
     }
 
-    /** Each tenure has a base of its own, above all floors that this process has heard of. */
+    /** Each tenure has its own base, which is above all floors that this process has seen. */
     long freshBase(Moment now) {
         requests.clock.observe(ticket.micros());
         return requests.clock.next(now.micros());
     }
 
-    /** The first thing in every step, so that nothing that comes late revives a lease. */
+    /** Must run first in every step, so that a late message cannot revive an expired lease. */
     void check(Moment now) {
         if (!over && countsFrom != null && now.nanosSince(countsFrom) >= lasts()) {
             release(null, now);
         }
     }
 
-    /** A disowned claim lasts longer: the process may still act on it, and reads clocks that differ from the corrected one. */
+    /**
+     * A disowned claim lasts longer, because the process may still act on it and reads clocks that differ from the
+     * corrected one.
+     */
     private long lasts() {
         return disowned ? times().exclusion(lease) + times().clockDifference() : authority();
     }
@@ -262,7 +272,10 @@ final class Claim {
         }
     }
 
-    /** The newest stamp that a majority has echoed; null if there is none. With a candidate, only grants with its base count. */
+    /**
+     * Returns the newest stamp that a majority has echoed, or null if there is none. If a candidate is given, only
+     * grants with its base count.
+     */
     private @Nullable Moment worth(@Nullable Vote candidate) {
         List<Moment> echoes = votes.echoes(vote -> counts(vote) && (candidate == null || candidate.base == vote.base));
         return echoes.size() >= quorum() ? echoes.get(quorum() - 1) : null;
@@ -282,12 +295,15 @@ final class Claim {
         ask(vote -> true, now);
     }
 
-    /** Asks the voters that have not granted, more and more rarely. If none is missing, it only says that it still waits. */
+    /**
+     * Retries with the voters that have not granted, at increasing intervals. If no response is missing, the request
+     * only signals that this process is still waiting.
+     */
     void askAgain(Moment now) {
         if (isHeld()) {
             ask(vote -> vote.echo == null || vote.echo.nanos() < renewStamp, now);
         } else {
-            // Grants that are too old, or of different bases, are asked for again.
+            // Request grants again if they are too old or have different bases.
             boolean enough = votes.count(this::counts) >= quorum();
             ask(enough || !isMissingAnything() ? vote -> true : vote -> !counts(vote), now);
         }

@@ -15,19 +15,20 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Delays the answer to a release until a majority of the voters has confirmed its {@code Free}. The other voters are then too few to refuse the next
- * request. The wait also ends after a timeout, or when no majority can confirm. No safety rule depends on a confirmation.
+ * Delays the response to a release until a majority of the voters has confirmed its {@code Free}. The remaining voters
+ * are then too few to reject the next request. The wait also ends after a timeout, or when no majority can confirm. No
+ * safety rule depends on a confirmation.
  */
 final class Confirmations {
 
-    /** Further releases are answered at once. */
+    /** Releases beyond this limit get an immediate response. */
     static final int MOST_PENDING = 100_000;
 
     private final int quorum;
     private final long timeout;
     private final Map<String, KnownVoter> voters = new HashMap<>();
 
-    /** Stamps rise with time, so the first entry times out first. */
+    /** Stamps increase with time, so the first entry times out first. */
     private final NavigableMap<Long, Pending> byStamp = new TreeMap<>();
 
     private final Map<Acquisition, Pending> byAcquisition = new HashMap<>();
@@ -40,7 +41,7 @@ final class Confirmations {
 
     // ---- events
 
-    /** A {@code Free} with this stamp was sent to each voter. */
+    /** Called when a {@code Free} with this stamp has been sent to each voter. */
     void expect(Resource resource, Ticket ticket, Moment stamp, Moment now) {
         Pending release = new Pending(new Acquisition(resource, ticket), stamp.nanos(), now.nanos() + timeout);
         voters.forEach((name, voter) -> {
@@ -54,7 +55,7 @@ final class Confirmations {
         }
     }
 
-    /** Runs the reply when the wait for this release ends; at once if there is none. */
+    /** Runs the reply when the wait for this release ends, or immediately if there is no wait. */
     void whenDone(Resource resource, Ticket ticket, Runnable reply) {
         Pending release = byAcquisition.get(new Acquisition(resource, ticket));
         if (release == null) {
@@ -64,7 +65,10 @@ final class Confirmations {
         }
     }
 
-    /** Any answer shows that a voter is back. A voter that has never confirmed stays silent until it confirms or restarts. */
+    /**
+     * Any response shows that a voter is reachable again. A voter that has never confirmed still counts as unresponsive
+     * until it confirms or restarts.
+     */
     void answered(ProcessId from, OfVoter answer) {
         KnownVoter voter = voters.get(from.nodeId());
         if (voter == null || from.incarnation() < voter.incarnation) {
@@ -82,7 +86,7 @@ final class Confirmations {
         voter.isSilent &= !voter.hasConfirmed;
     }
 
-    /** The {@code Free} with this stamp could not be sent to the voter. */
+    /** Called when the {@code Free} with this stamp could not be sent to the voter. */
     void notSent(String voter, Moment stamp) {
         Pending release = byStamp.get(stamp.nanos());
         if (release != null) {
@@ -141,7 +145,7 @@ final class Confirmations {
         final Set<String> awaited = new HashSet<>();
         final Set<String> confirmed = new HashSet<>();
 
-        /** The lock manager repeats a release that is not answered yet. */
+        /** There can be several, because the lock manager retries a release that has no response yet. */
         final List<Runnable> replies = new ArrayList<>(1);
 
         Pending(Acquisition acquisition, long stamp, long due) {

@@ -18,8 +18,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The data that one node keeps across its restarts, in two small files: its last incarnation, and a bound of the token bases that its
- * vote has granted. One process uses it at a time; a second one is refused while the first one lives. Safe for any thread.
+ * The data that an instance keeps across restarts, in two small files: its last incarnation, and an upper bound on the
+ * token bases that it has granted as a voter. Only one process can use the directory at a time; a second process is
+ * rejected while the first is running. Thread-safe.
  */
 public final class DataDirectory implements TokenCeiling, AutoCloseable {
 
@@ -34,11 +35,11 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
     private volatile long stored;
 
     /**
-     * Opens the directory, and makes it if it is missing.
+     * Opens the directory, and creates it if it is missing.
      *
-     * @param node a directory of another node is refused
-     * @param writer writes to the disk
-     * @throws DataDirectoryException if it cannot be used, with the reason and what to do
+     * @param node the node id; a directory that belongs to another node id is rejected
+     * @param writer runs the writes to the disk
+     * @throws DataDirectoryException if the directory cannot be used, with the reason and the remedy
      */
     public DataDirectory(Path directory, String node, Executor writer) {
         this.directory = directory.toAbsolutePath();
@@ -53,7 +54,10 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
         }
     }
 
-    /** Returns an incarnation above all that this node has had, and at least {@code wallMillis}. It is stored before this returns; blocks. */
+    /**
+     * Returns an incarnation that is higher than all earlier incarnations of this instance, and at least
+     * {@code wallMillis}. Blocks until the value is stored.
+     */
     public long nextIncarnation(long wallMillis) {
         writing.lock();
         try {
@@ -75,7 +79,7 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
         return CompletableFuture.runAsync(() -> store(ceiling), writer);
     }
 
-    /** Lets another process use it. */
+    /** Releases the directory, so that another process can use it. */
     @Override
     public void close() {
         try {
@@ -118,8 +122,7 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
             throw unusable("it cannot be locked: " + failure, failure);
         }
         throw new DataDirectoryException(
-                "The data directory " + directory + " is in use by another process of " + node
-                        + ". Stop that one, or give this one its own coordination.node-id and data directory.",
+                "The data directory " + directory + " is in use by another process of " + node + ". Stop that process, or give this instance its own coordination.node-id and data" + " directory.",
                 null);
     }
 
@@ -131,7 +134,7 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
         }
     }
 
-    /** Returns 0 if there is no file yet. */
+    /** Returns 0 if the file does not exist yet. */
     private long read(String name) {
         Path file = directory.resolve(name);
         if (!Files.exists(file)) {
@@ -144,21 +147,18 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
             }
             if (lines.size() == 2) {
                 throw new DataDirectoryException(
-                        "The data directory " + directory + " is that of " + lines.get(0) + ", and this is " + node
-                                + ". Each node needs its own.",
+                        "The data directory " + directory + " belongs to " + lines.get(0) + ", but this instance is " + node + ". Each instance needs its own directory.",
                         null);
             }
             throw new NumberFormatException(lines.size() + " lines");
         } catch (IOException | NumberFormatException failure) {
             throw unusable(
-                    file
-                            + " does not hold what was stored there. If it is damaged, stop for the longest grant and delete it:"
-                            + " tokens then rely on the wall clock once",
+                    file + " does not contain the expected data. If it is damaged, stop the instance for the" + " duration of the longest grant and delete the file; tokens then rely on the wall" + " clock for one start",
                     failure);
         }
     }
 
-    /** After a crash the file has either the former content or the new one. */
+    /** Writes atomically: after a crash, the file has either the old or the new content. */
     private void write(String name, long value) {
         Path fresh = directory.resolve(name + ".new");
         try {
@@ -170,7 +170,8 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
                     StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);
             if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-                // Otherwise the new name may be lost with the power. Other systems do not need this, and may refuse it.
+                // Otherwise a power failure could lose the rename. Non-POSIX systems do not need this, and may reject
+                // it.
                 force(directory, StandardOpenOption.READ);
             }
         } catch (IOException failure) {
@@ -186,8 +187,7 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
 
     private DataDirectoryException unusable(String reason, Exception cause) {
         return new DataDirectoryException(
-                "The data directory " + directory + " cannot be used: " + reason
-                        + ". Check its permissions and free space, or leave coordination.peers.data-directory out.",
+                "The data directory " + directory + " cannot be used: " + reason + ". Check its permissions and free space, or remove coordination.peers.data-directory.",
                 cause);
     }
 }

@@ -2,9 +2,12 @@ package io.coordination.peer;
 
 import io.coordination.ProcessId;
 
-/** A message under way, to one process of a node or to {@link #ANY}. The fingerprint is that of the {@link PeerGroup} of the sender. */
+/**
+ * A message in transit, addressed to one process of an instance or to {@link #ANY}. The fingerprint is that of the
+ * sender's {@link PeerGroup}.
+ */
 public record Envelope(ProcessId from, String to, long incarnation, long fingerprint, PeerMessage message) {
 
-    /** The running process of the node, whichever it is. */
+    /** Addresses whichever process of the instance is currently running. */
     public static final long ANY = -1;
 }

@@ -3,7 +3,10 @@ package io.coordination.peer;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The newest incarnation that a process knows of each voter. It only rises, and it bounds whose grants still count. */
+/**
+ * The newest incarnation of each voter that a process knows. These values only increase, and determine which grants
+ * still count.
+ */
 final class Incarnations {
 
     private final PeerGroup group;
@@ -22,7 +25,7 @@ final class Incarnations {
     }
 
     void learn(Map<String, Long> others) {
-        // Most often it is what was known before.
+        // In most cases, nothing has changed.
         if (!others.equals(snapshot)) {
             others.forEach(this::learn);
         }

@@ -2,7 +2,7 @@ package io.coordination.peer;
 
 import io.coordination.ProcessId;
 
-/** The state that all machines of one process share. They learn the newest incarnations from every answer. */
+/** The state that all state machines of one process share. They learn the newest incarnations from every response. */
 record Membership(ProcessId self, PeerGroup group, PeerTimes times, Incarnations known, Outbox out) {
 
     static Membership of(ProcessId self, PeerGroup group, PeerTimes times, Outbox out) {

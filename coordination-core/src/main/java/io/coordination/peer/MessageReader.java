@@ -27,7 +27,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the lease messages that a {@link MessageWriter} writes, and no others. */
+/** Reads exactly the lease messages that a {@link MessageWriter} can write, and rejects all others. */
 final class MessageReader extends WireReader {
 
     private static final int LEAST_BYTES_OF_AN_INCARNATION = 3;
@@ -41,10 +41,14 @@ final class MessageReader extends WireReader {
 
     @Override
     protected String source() {
-        return "A lease message of " + from;
+        return "A lease message from " + from;
     }
 
-    /** @param kind one of {@link PeerWire#KINDS} */
+    /**
+     * Reads a message.
+     *
+     * @param kind one of {@link PeerWire#KINDS}
+     */
     PeerMessage message(Class<? extends PeerMessage> kind) throws MalformedMessageException {
         if (kind == Ask.class) {
             return ask();
@@ -111,7 +115,7 @@ final class MessageReader extends WireReader {
         try {
             return new Resource(name, key);
         } catch (IllegalArgumentException refused) {
-            throw malformed("its resource is none: " + refused.getMessage());
+            throw malformed("its resource is invalid: " + refused.getMessage());
         }
     }
 
@@ -126,7 +130,7 @@ final class MessageReader extends WireReader {
     private long base(long reference) throws MalformedMessageException {
         long base = near(reference);
         if (base < 0 || base > MessageWriter.MOST_BASE) {
-            throw malformed("the base " + base + " cannot become a token");
+            throw malformed("the base " + base + " is out of range for a token");
         }
         return base;
     }
@@ -152,7 +156,7 @@ final class MessageReader extends WireReader {
         }
         ProcessId process = process(text(ProcessId.LONGEST_NODE_ID), number(Long.MAX_VALUE));
         if (process.equals(from) || process.equals(before)) {
-            throw malformed("a process is spelled out needlessly");
+            throw malformed("a process id is written in full instead of as a reference");
         }
         return process;
     }
@@ -161,7 +165,7 @@ final class MessageReader extends WireReader {
         try {
             return new ProcessId(node, incarnation);
         } catch (IllegalArgumentException refused) {
-            throw malformed("a node id is none: " + refused.getMessage());
+            throw malformed("a node id is invalid: " + refused.getMessage());
         }
     }
 

@@ -22,27 +22,27 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the lease messages of one process, version 1, as {@code docs/wire.md} lays them out. */
+/** Writes the lease messages of one process in version 1 of the format, as specified in {@code docs/wire.md}. */
 final class MessageWriter extends WireWriter {
 
-    /** No process; only where there may be none. */
+    /** No process. Allowed only where the process is optional. */
     static final int NOBODY = 0;
 
     static final int SENDER = 1;
 
-    /** A process that is spelled out. */
+    /** A process id that is written in full. */
     static final int OTHER = 2;
 
-    /** The process that was spelled out just before; only where one may have been. */
+    /** The process id that was just written in full. Allowed only where there can be one. */
     static final int SAME = 3;
 
-    /** A larger base has no room for hand-overs in its tokens. */
+    /** A larger base leaves no space for handovers in its tokens. */
     static final long MOST_BASE = Long.MAX_VALUE / FencingToken.BLOCK;
 
-    /** Some 73 years: added to a reading of a monotonic clock, it does not overflow. */
+    /** About 73 years, which does not overflow when added to a reading of a monotonic clock. */
     static final Duration LONGEST_DURATION = Duration.ofNanos(1L << 61);
 
-    /** Longer than the longest group in words; a longer reason is cut. */
+    /** Longer than the longest description of a group. A longer reason is truncated. */
     static final int LONGEST_REASON = 4_096;
 
     private static final String CUT = "...";
@@ -58,7 +58,7 @@ final class MessageWriter extends WireWriter {
             resource(ask.resource());
             moment(ask.stamp());
             ownTicket(ask.ticket(), ask.stamp());
-            // Both were drawn from the same clock when the acquisition began.
+            // Both values were read from the same clock when the acquisition began.
             base(ask.base(), ask.ticket().micros());
             duration(ask.lease());
             flags(ask.held(), ask.yield());
@@ -85,7 +85,7 @@ final class MessageWriter extends WireWriter {
         moment(answer.echo());
         standing(answer.standing(), answer.echo().micros());
         if (answer instanceof Grant grant) {
-            // Most often it is the floor.
+            // The base usually equals the floor.
             base(grant.base(), grant.standing().floor());
             flags(grant.othersWait(), false);
         } else if (answer instanceof Queued queued) {
@@ -137,19 +137,23 @@ final class MessageWriter extends WireWriter {
     private void duration(Duration duration) {
         if (duration.isNegative() || duration.compareTo(LONGEST_DURATION) > 0) {
             throw new IllegalArgumentException(
-                    "A length from 0 to " + LONGEST_DURATION + " was to be sent, but it is " + duration + ".");
+                    "A duration to be sent must be between 0 and " + LONGEST_DURATION + ", but was " + duration + ".");
         }
         number(duration.toNanos(), Long.MAX_VALUE);
     }
 
     private void base(long base, long reference) {
         if (base < 0 || base > MOST_BASE) {
-            throw new IllegalArgumentException("The base " + base + " cannot become a token, and cannot be sent.");
+            throw new IllegalArgumentException("The base " + base + " is out of range for a token, and cannot be sent.");
         }
         near(base, reference);
     }
 
-    /** @param before the process that was written just before, if there was one */
+    /**
+     * Writes an optional process id.
+     *
+     * @param before the process id that was written immediately before, if any
+     */
     private void process(@Nullable ProcessId process, @Nullable ProcessId before) {
         if (process == null) {
             octet(NOBODY);
@@ -164,10 +168,10 @@ final class MessageWriter extends WireWriter {
         }
     }
 
-    /** The ticket of the sender itself: no process asks in the name of another. */
+    /** Writes a ticket of the sender itself. No process makes requests on behalf of another. */
     private void ownTicket(Ticket ticket, Moment stamp) {
         if (!ticket.owner().equals(from)) {
-            throw new IllegalArgumentException(from + " was to ask with a ticket of " + ticket.owner() + ".");
+            throw new IllegalArgumentException(from + " must not send a request with a ticket of " + ticket.owner() + ".");
         }
         near(ticket.micros(), stamp.micros());
     }
@@ -177,7 +181,7 @@ final class MessageWriter extends WireWriter {
         process(ticket.owner(), before);
     }
 
-    /** Sorted by node id, so that there is one way to write them. */
+    /** Sorted by node id, so that the encoding is unique. */
     private void incarnations(Map<String, Long> incarnations) {
         number(incarnations.size(), PeerGroup.MOST_VOTERS);
         new TreeMap<>(incarnations).forEach((node, incarnation) -> {
@@ -191,7 +195,10 @@ final class MessageWriter extends WireWriter {
         base(standing.floor(), reference);
     }
 
-    /** A reason is for people, and may quote anything. It is sent as far as it can be. */
+    /**
+     * A reason is human-readable and may quote arbitrary text, so it is truncated and its unpaired surrogates are
+     * replaced.
+     */
     private static String fitting(String reason) {
         String cut =
                 reason.length() <= LONGEST_REASON ? reason : reason.substring(0, LONGEST_REASON - CUT.length()) + CUT;

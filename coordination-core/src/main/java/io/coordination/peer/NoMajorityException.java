@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Too few voters answered for a majority to have granted, or this process may not ask them. */
+/** Thrown if too few voters responded to form a majority, or if this process may not send requests to them. */
 public final class NoMajorityException extends CoordinationException {
 
     private static final long serialVersionUID = 1L;
@@ -16,7 +16,11 @@ public final class NoMajorityException extends CoordinationException {
         super(LogText.of(message), null);
     }
 
-    /** @param refusals of those voters that do not listen, in their own words */
+    /**
+     * Creates the exception for too few responses.
+     *
+     * @param refusals the reasons given by the voters that reject this process, by voter
+     */
     static NoMajorityException tooFew(
             Resource resource, List<String> answered, List<String> silent, int quorum, Map<String, String> refusals) {
         String message = answered.size() + " of " + (answered.size() + silent.size()) + " voters answered for "
@@ -24,8 +28,7 @@ public final class NoMajorityException extends CoordinationException {
         List<String> unheard =
                 silent.stream().filter(voter -> !refusals.containsKey(voter)).toList();
         if (!unheard.isEmpty()) {
-            message += " Silent: " + unheard
-                    + ". Check that they run and can be reached; the log of io.coordination.channel has the state of the links.";
+            message += " No response from: " + unheard + ". Check that they are running and reachable; the io.coordination.channel log shows the" + " state of the links.";
         }
         return new NoMajorityException(refusals.entrySet().stream()
                 .filter(refusal -> silent.contains(refusal.getKey()))
@@ -34,6 +37,6 @@ public final class NoMajorityException extends CoordinationException {
     }
 
     static NoMajorityException mayNotAsk(Resource resource, String reason) {
-        return new NoMajorityException("This instance does not ask for " + resource + ": " + reason);
+        return new NoMajorityException("This instance cannot request " + resource + ": " + reason);
     }
 }

@@ -2,18 +2,18 @@ package io.coordination.peer;
 
 import io.coordination.ProcessId;
 
-/** Takes the messages of the machines to processes, this one included. */
+/** Accepts the messages that the state machines send to processes, including this one. */
 @FunctionalInterface
 interface Outbox {
 
     void send(String node, long incarnation, PeerMessage message);
 
-    /** To whichever process of the node runs. */
+    /** Sends a message to whichever process of the instance is running. */
     default void ask(String node, PeerMessage message) {
         send(node, Envelope.ANY, message);
     }
 
-    /** To the process that asked, and not to its successor, whose stamps begin anew. */
+    /** Sends a message to the process that made the request, and not to its successor, whose stamps start over. */
     default void answer(ProcessId to, PeerMessage message) {
         send(to.nodeId(), to.incarnation(), message);
     }

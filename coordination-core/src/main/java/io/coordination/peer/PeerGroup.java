@@ -6,26 +6,26 @@ import java.util.Objects;
 import java.util.TreeSet;
 
 /**
- * The settings that all members share. A message from a member with other ones is refused.
+ * The settings that all instances share. A message from an instance with different settings is rejected.
  *
- * @param voters the node ids whose majority grants, 1 to 15, sorted and without repeats
- * @param longestGrant the longest lease that a voter grants; longer ones live by renewal
- * @param maxClockDifference by how much the wall clocks of two members may differ. Only the order of tokens across restarts depends on it
- * @param workersMayAsk whether members that do not vote may hold leases
+ * @param voters the node ids of the 1 to 15 voters, a majority of which grants a lease; sorted and without duplicates
+ * @param longestGrant the longest lease that a voter grants; longer leases are sustained by renewal
+ * @param maxClockDifference the maximum difference between the wall clocks of two instances. Only the order of tokens
+ *     across restarts depends on it
+ * @param workersMayAsk whether instances that do not vote may hold leases
  */
 public record PeerGroup(
         List<String> voters, Duration longestGrant, Duration maxClockDifference, boolean workersMayAsk) {
 
     static final int MOST_VOTERS = 15;
 
-    /** A time that is multiplied by a margin later stays far below the end of the range of nanoseconds. */
+    /** Keeps durations far below the range of nanoseconds, even after they are multiplied by a margin. */
     private static final Duration LONGEST = Duration.ofDays(1);
 
     public PeerGroup {
         voters = List.copyOf(new TreeSet<>(Objects.requireNonNull(voters, "voters")));
         if (voters.isEmpty() || voters.size() > MOST_VOTERS) {
-            throw new IllegalArgumentException("There are 1 to " + MOST_VOTERS + " voters, but there were "
-                    + voters.size() + ". List 3 or 5 instances in coordination.peers.members; others can be workers.");
+            throw new IllegalArgumentException("There must be 1 to " + MOST_VOTERS + " voters, but there were " + voters.size() + ". List 3 or 5 instances in coordination.peers.members; others can be workers.");
         }
         requireLength("longestGrant", longestGrant);
         requireLength("maxClockDifference", maxClockDifference);
@@ -36,7 +36,9 @@ public record PeerGroup(
         return voters.size() / 2 + 1;
     }
 
-    /** So many refusals rule a majority out, and so many answers include a member of every majority. */
+    /**
+     * Returns the number of rejections that rules out a majority. Any set of this many voters overlaps every majority.
+     */
     int blocking() {
         return voters.size() - quorum() + 1;
     }
@@ -45,7 +47,7 @@ public record PeerGroup(
         return voters.contains(node);
     }
 
-    /** {@return a hash of the group} Different groups have different ones, for all practical purposes. */
+    /** {@return a hash of the group} For all practical purposes, different groups have different hashes. */
     public long fingerprint() {
         long hash = 0xcbf29ce484222325L;
         for (char c : inWords().toCharArray()) {
@@ -55,8 +57,9 @@ public record PeerGroup(
     }
 
     /**
-     * {@return a text for people who have to find out in what two members differ} The fingerprint is made of it: if the words change, instances of two
-     * releases refuse each other's lease messages.
+     * {@return a human-readable description, for finding out how the settings of two instances differ} The fingerprint
+     * is computed from this text, so if its wording changes, instances of different releases reject each other's lease
+     * messages.
      */
     public String inWords() {
         return "voters " + voters + ", longest grant " + longestGrant + ", clocks within " + maxClockDifference
@@ -66,7 +69,7 @@ public record PeerGroup(
     private static void requireLength(String what, Duration value) {
         if (Objects.requireNonNull(value, what).isNegative() || value.isZero() || value.compareTo(LONGEST) > 0) {
             throw new IllegalArgumentException(
-                    what + " is longer than zero and at most " + LONGEST.toHours() + " hours, but was " + value + ".");
+                    what + " must be positive and at most " + LONGEST.toHours() + " hours, but was " + value + ".");
         }
     }
 }

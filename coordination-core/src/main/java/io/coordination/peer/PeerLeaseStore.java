@@ -31,9 +31,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Leases by a majority of voters: one process of the group, with its vote if it is a voter. Messages go to a network and come back through {@link
- * #receive}; they may be lost, late, doubled and reordered. Safe for any thread; no call blocks. Steps are taken one at a time. Replies, hints and
- * messages leave after the step, in order.
+ * A store in which a majority of voters grants leases. It represents one process of the group, including its vote if it
+ * is a voter. Messages are sent to a network and arrive through {@link #receive}; they may be lost, delayed, duplicated
+ * or reordered. Thread-safe and non-blocking. Steps run one at a time. Replies, hints and messages are sent after the
+ * step, in order.
  */
 public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable {
 
@@ -49,7 +50,7 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
     private final ReentrantLock lock = new ReentrantLock();
     private final PeerNode node;
 
-    /** Messages of a step to this node itself. It receives them before the step ends. */
+    /** The messages that a step sends to this instance itself. They are received before the step ends. */
     private final Queue<Envelope> toSelf = new ArrayDeque<>();
 
     private final EffectQueue effects = new EffectQueue();
@@ -74,8 +75,8 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
     }
 
     /**
-     * Begins to read from the other voters. Call it when the network can take messages. A voter grants nothing until it has read what the others
-     * know, or has waited until all its earlier grants have run out.
+     * Starts reading the state of the other voters. Call it once the network can accept messages. A voter grants
+     * nothing until it has read what the others know, or has waited until all its earlier grants have expired.
      */
     public void start() {
         step(node::tick);
@@ -96,8 +97,9 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
     }
 
     /**
-     * Answers when a majority of the voters has confirmed the release, when no majority can confirm it, or after 800 ms. The answer is always {@code
-     * Released}. A repeat would not help: a voter that missed the release asks this process as soon as another one wants the resource.
+     * Responds when a majority of the voters has confirmed the release, when no majority can confirm it, or after 800
+     * ms. The response is always {@code Released}. A retry would not help, because a voter that missed the release
+     * queries this process as soon as another process requests the resource.
      */
     @Override
     public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
@@ -107,7 +109,7 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
         }
     }
 
-    /** By the vote of this process, which hears of every request. */
+    /** Based on this process's own vote, which sees every request. */
     @Override
     public boolean seemsFree(Resource resource) {
         return locked(() -> node.seemsFree(resource, time.now()));
@@ -124,7 +126,7 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
         return () -> listeners.remove(listener);
     }
 
-    /** Receives a message of another process, or of this one. */
+    /** Receives a message from another process, or from this one. */
     public void receive(Envelope envelope) {
         step(now -> node.receive(envelope, now));
     }
@@ -133,17 +135,20 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
         return locked(node::state);
     }
 
-    /** {@return why voters do not listen to this process, in their own words, by node id; empty when all is well} */
+    /** {@return the reasons that voters give for rejecting this process, by node id; empty if there are none} */
     public Map<String, String> refusals() {
         return locked(node::refusals);
     }
 
-    /** {@return how many resources this process wants or holds} */
+    /** {@return the number of resources that this process has requested or holds} */
     public int claims() {
         return locked(() -> node.requester().size());
     }
 
-    /** {@return how many resources its vote has in mind; none without a vote} At most 1,000,000: further ones are refused. */
+    /**
+     * {@return the number of resources that this voter tracks; zero if this process is not a voter} The limit is
+     * 1,000,000; requests for further resources are rejected.
+     */
     public int records() {
         return locked(() -> {
             Voter voter = node.voter();
@@ -151,7 +156,7 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
         });
     }
 
-    /** Sends nothing any more. Its leases run out. */
+    /** Stops sending messages. The leases of this process are left to expire. */
     @Override
     public void close() {
         step(now -> {
@@ -163,7 +168,7 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
 
     // ---- one step at a time
 
-    /** Returns whether the step was taken; a store that is closed takes none. */
+    /** Returns whether the step ran. A closed store runs no steps. */
     private boolean step(Consumer<Moment> step) {
         long due;
         lock.lock();
@@ -219,7 +224,10 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
 
     // ---- the data directory
 
-    /** Raised by little: a restart must not raise the bases by more than the allowed difference of clocks. */
+    /**
+     * The ceiling is raised in small steps, because a restart must not raise the bases by more than the allowed clock
+     * difference.
+     */
     private Ceiling ceiling(@Nullable TokenCeiling kept) {
         if (kept == null) {
             return Ceiling.none();
@@ -242,7 +250,7 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
                 step(now -> {
                     if (node.ceilingFailed(String.valueOf(failure.getMessage()), now)) {
                         log.warn(
-                                "The token ceiling cannot be stored: this voter grants no token above the one before.",
+                                "The token ceiling cannot be stored: this voter grants no token above" + " the previous ceiling.",
                                 failure);
                     }
                 });

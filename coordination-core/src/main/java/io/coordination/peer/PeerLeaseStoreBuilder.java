@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Builds a {@link PeerLeaseStore}. Not safe for several threads. */
+/** Builds a {@link PeerLeaseStore}. Not thread-safe. */
 public final class PeerLeaseStoreBuilder {
 
     static final Destination LEASES = new Destination("leases");
@@ -24,7 +24,7 @@ public final class PeerLeaseStoreBuilder {
     final TimeSource time;
     final Scheduler scheduler;
 
-    /** Returns false if it knows that the message is lost. */
+    /** Sends a message, and returns false if the message is known to be lost. */
     final Predicate<Envelope> network;
 
     HybridClock clock = new HybridClock();
@@ -38,8 +38,8 @@ public final class PeerLeaseStoreBuilder {
     private boolean fresh;
 
     /**
-     * Something else carries the messages: {@code network} takes those to other nodes, and must not block or throw. The scheduler is not closed with
-     * the store.
+     * Creates a builder for a custom transport. {@code network} receives the messages for other instances, and must not
+     * block or throw. The scheduler is not closed with the store.
      */
     public PeerLeaseStoreBuilder(
             ProcessId self, PeerGroup group, TimeSource time, Scheduler scheduler, Consumer<? super Envelope> network) {
@@ -63,7 +63,10 @@ public final class PeerLeaseStoreBuilder {
         };
     }
 
-    /** Returns a builder for a process that talks to the others over a channel. The scheduler is not closed with the store. */
+    /**
+     * Returns a builder for a process that communicates with the others over a channel. The scheduler is not closed
+     * with the store.
+     */
     public static PeerLeaseStoreBuilder over(
             Channel channel, ProcessId self, PeerGroup group, TimeSource time, Scheduler scheduler) {
         PeerLeaseStoreBuilder builder = new PeerLeaseStoreBuilder(
@@ -76,23 +79,26 @@ public final class PeerLeaseStoreBuilder {
         return builder;
     }
 
-    /** The hybrid clock of the process, from which the tickets of its manager come as well. */
+    /** Sets the hybrid clock of the process, which must also issue the tickets of its lock manager. */
     public PeerLeaseStoreBuilder clock(HybridClock clock) {
         this.clock = Objects.requireNonNull(clock, "clock");
         return this;
     }
 
-    /** Where this voter stores a bound of its tokens for restarts. Without it, a restarted voter relies on its wall clock. */
+    /**
+     * Sets where this voter stores an upper bound on its tokens across restarts. Without it, a restarted voter relies
+     * on its wall clock.
+     */
     public PeerLeaseStoreBuilder tokenCeiling(TokenCeiling tokenCeiling) {
         this.tokenCeiling = Objects.requireNonNull(tokenCeiling, "tokenCeiling");
         return this;
     }
 
     /**
-     * The voters before a change of the list, until all instances have the new one. Then this voter only comes in by waiting. Empty if the list does
-     * not change.
+     * Sets the voters from before a change of the list, until all instances have the new list. During that time, this
+     * voter recovers only by waiting. Empty if the list is not changing.
      *
-     * @throws IllegalArgumentException if more than one voter has come or gone
+     * @throws IllegalArgumentException if more than one voter was added or removed
      */
     public PeerLeaseStoreBuilder previousVoters(List<String> previousVoters) {
         requireOneStep(group, previousVoters);
@@ -101,8 +107,8 @@ public final class PeerLeaseStoreBuilder {
     }
 
     /**
-     * Whether all voters that start anew together may vote at once. Only where no process of a voter can have survived, and no
-     * member without a vote may ask.
+     * Sets whether voters that all restart together may vote immediately. Enable this only if no process of a voter can
+     * have survived, and no instance without a vote may request leases.
      */
     public PeerLeaseStoreBuilder fresh(boolean fresh) {
         requireFresh(group, fresh);
@@ -110,16 +116,15 @@ public final class PeerLeaseStoreBuilder {
         return this;
     }
 
-    /** Throws {@link IllegalArgumentException} if voters of this group may not begin without memory. */
+    /** Throws {@link IllegalArgumentException} if a fresh start is requested but not allowed for this group. */
     public static void requireFresh(PeerGroup group, boolean fresh) {
         if (fresh && group.workersMayAsk()) {
             throw new IllegalArgumentException(
-                    "A fresh start is not possible where workers may ask: a worker could still hold"
-                            + " a lease from before. Set coordination.peers.workers=false, or coordination.peers.fresh=false.");
+                    "A fresh start is not possible if workers may request leases: a worker could still" + " hold an earlier lease. Set coordination.peers.workers=false, or" + " coordination.peers.fresh=false.");
         }
     }
 
-    /** Begins to recover, if the process has a vote; see {@link PeerLeaseStore#start}. */
+    /** Builds the store, which begins to recover if the process is a voter; see {@link PeerLeaseStore#start}. */
     public PeerLeaseStore build() {
         PeerLeaseStore store = new PeerLeaseStore(this);
         if (channel != null) {
@@ -135,7 +140,10 @@ public final class PeerLeaseStoreBuilder {
         return fresh ? Recovery.Way.FRESH : Recovery.Way.READ_OR_WAIT;
     }
 
-    /** Throws {@link IllegalArgumentException} if more than one voter has come or gone. An empty list means no change. */
+    /**
+     * Throws {@link IllegalArgumentException} if more than one voter was added or removed. An empty list means no
+     * change.
+     */
     public static void requireOneStep(PeerGroup group, List<String> previous) {
         if (previous.isEmpty()) {
             return;
@@ -145,11 +153,7 @@ public final class PeerLeaseStoreBuilder {
         TreeSet<String> gone = new TreeSet<>(previous);
         gone.removeAll(group.voters());
         if (come.size() + gone.size() > 1) {
-            throw new IllegalArgumentException("The voters change by one at a time, but from " + new TreeSet<>(previous)
-                    + " to " + group.voters() + " " + come.size() + " come " + come + " and " + gone.size() + " go "
-                    + gone
-                    + ". Roll out one change after another, each to all instances; or stop all instances for "
-                    + group.longestGrant() + " and leave coordination.peers.previous-members empty.");
+            throw new IllegalArgumentException("The voters must change one at a time, but the change from " + new TreeSet<>(previous) + " to " + group.voters() + " adds " + come.size() + " " + come + " and removes " + gone.size() + " " + gone + ". Roll out one change after another, each to all instances; or stop all instances for " + group.longestGrant() + " and leave coordination.peers.previous-members empty.");
         }
     }
 }

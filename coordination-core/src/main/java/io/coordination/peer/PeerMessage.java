@@ -10,26 +10,27 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages of members about leases. A stamp is a reading of the clocks of the requester. Stamps rise strictly, and voters echo them without comparing
- * them with their own clocks. Lengths travel, instants do not.
+ * The lease messages that instances exchange. A stamp is a reading of the requester's clocks. Stamps increase strictly,
+ * and voters echo them without comparing them to their own clocks. Messages convey durations; instants are never
+ * compared across instances.
  */
 public sealed interface PeerMessage {
 
-    /** A message of a requester to a voter. */
+    /** A message from a requester to a voter. */
     sealed interface OfRequester extends PeerMessage {
 
         Resource resource();
 
-        /** {@return the clocks of the requester when it said this} */
+        /** {@return the reading of the requester's clocks when it sent this message} */
         Moment stamp();
     }
 
-    /** An answer of a voter about a resource. */
+    /** A voter's response about a resource. */
     sealed interface OfVoter extends PeerMessage {
 
         Resource resource();
 
-        /** {@return the stamp of the message that this answers} */
+        /** {@return the stamp of the message to which this responds} */
         Moment echo();
 
         Standing standing();
@@ -41,35 +42,39 @@ public sealed interface PeerMessage {
     }
 
     /**
-     * Comes with every answer of a voter.
+     * The voter's state, included in every response.
      *
-     * @param incarnations the newest known incarnation of each voter, its own included
-     * @param floor the highest base that it has granted for the resource, or for any that it has forgotten
+     * @param incarnations the newest known incarnation of each voter, including this one
+     * @param floor the highest base that the voter has granted for the resource, or for any resource that it no longer
+     *     tracks
      */
     record Standing(Map<String, Long> incarnations, long floor) {}
 
     /**
-     * The sender wants the lease, still wants it, or holds it and renews it.
+     * The sender requests the lease, is still waiting for it, or holds it and renews it.
      *
      * @param base the token base for the lease
-     * @param held whether the sender has a majority already
-     * @param yield whether the sender gives back the grant of this voter, and queues again
+     * @param held whether the sender already has a majority
+     * @param yield whether the sender returns this voter's grant and queues again
      */
     record Ask(Resource resource, Moment stamp, Ticket ticket, long base, Duration lease, boolean held, boolean yield)
             implements OfRequester {}
 
-    /** The sender holds nothing and wants nothing any more. If it names a next node, that one gets the lease if it comes soon. */
+    /**
+     * The sender no longer holds or requests the lease. If it names a next instance, that instance gets the lease if it
+     * requests it soon.
+     */
     record Free(Resource resource, Moment stamp, @Nullable String next) implements OfRequester {}
 
-    /** The sender of the request has the lease at this voter. {@code echo} is the stamp of that request. */
+    /** This voter grants the lease to the sender of the request. {@code echo} is the stamp of that request. */
     record Grant(Resource resource, Moment echo, Standing standing, long base, boolean othersWait) implements OfVoter {}
 
     /**
-     * The sender of the request has a place in the queue.
+     * The sender of the request has been queued.
      *
-     * @param remaining until the present lease runs out, unless it is renewed
-     * @param holder for people
-     * @param behindEarlier whether an earlier ticket has the lease or waits for it at this voter
+     * @param remaining the time until the current lease expires, unless it is renewed
+     * @param holder the current holder, for display only
+     * @param behindEarlier whether an earlier ticket holds the lease or is waiting for it at this voter
      */
     record Queued(
             Resource resource,
@@ -81,10 +86,10 @@ public sealed interface PeerMessage {
             implements OfVoter {}
 
     /**
-     * The base is not above the floor. Ask again with a higher base and the same ticket.
+     * The base is not above the floor. The requester must retry with a higher base and the same ticket.
      *
-     * <p>With the floor 0, which is below every base, it confirms a {@link Free}. Releases 0.1 and 0.2 ignore a {@code Stale} that echoes a {@code
-     * Free}, but would report a new kind of message as malformed.
+     * <p>With a floor of 0, which is below every base, this message confirms a {@link Free}. Releases 0.1 and 0.2
+     * ignore a {@code Stale} that echoes a {@code Free}, but would report a new kind of message as malformed.
      */
     record Stale(Resource resource, Moment echo, Standing standing) implements OfVoter {
 
@@ -98,20 +103,23 @@ public sealed interface PeerMessage {
         }
     }
 
-    /** Another process waits with this ticket for a granted lease. If it is earlier, and the holder has no majority yet, the holder yields. */
+    /**
+     * Another process is waiting with this ticket for a granted lease. If that ticket is earlier and the holder has no
+     * majority yet, the holder yields.
+     */
     record Wanted(Resource resource, Moment echo, Standing standing, Ticket head) implements OfVoter {}
 
-    /** The sender has lost its memory. It is a new process now, and asks what the voter knows. */
+    /** The sender has lost its state. It is a new process, and requests the voter's state. */
     record Read(long attempt) implements PeerMessage {}
 
     /**
-     * The leases that a voter knows, for a voter that has lost its memory.
+     * The leases that a voter knows, sent to a voter that has lost its state.
      *
-     * @param standing its floor is the highest over all resources
-     * @param recovering whether this voter has no vote itself yet
-     * @param coldVector the incarnations of its cold start; null if it had none
-     * @param part from 0
-     * @param leases those that have not run out
+     * @param standing the voter's state, whose floor is the highest over all resources
+     * @param recovering whether this voter is still recovering itself
+     * @param coldVector the incarnations of its cold start; {@code null} if it had none
+     * @param part the zero-based index of this part
+     * @param leases the leases that have not expired
      */
     record State(
             long attempt,
@@ -129,11 +137,11 @@ public sealed interface PeerMessage {
     }
 
     /**
-     * A lease as one voter tells it to another. Without an owner it excludes all processes. {@code echo} is the stamp of
-     * the request that it answers.
+     * A lease as one voter reports it to another. A lease without an owner excludes all processes. {@code echo} is the
+     * stamp of the request that it was granted for.
      */
     record KnownLease(Resource resource, @Nullable ProcessId owner, Moment echo, Ticket ticket, Duration remaining) {}
 
-    /** The voter does not listen to the sender. The reason is for people; no state depends on it. */
+    /** The voter rejects the sender's requests. The reason is human-readable; no state depends on it. */
     record Refused(String reason) implements PeerMessage {}
 }

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One process of the group: its claims, and its vote if it has one. Pure: time comes in with every event, messages go out, and {@link #due} says when the next
- * {@link #tick} is wanted. Not safe for several threads.
+ * One process of the group: its claims, and its vote if it is a voter. A pure state machine: each event carries the
+ * time, the output is messages, and {@link #due} returns the time of the next {@link #tick}. Not thread-safe.
  */
 final class PeerNode {
 
@@ -33,12 +33,15 @@ final class PeerNode {
     private final Requester requester;
     private @Nullable Voter voter;
 
-    /** A newer process of this node, if there is one. Then this one says nothing any more. */
+    /** A newer process with this node id, if one exists. This process then stops sending messages. */
     private @Nullable ProcessId successor;
 
     private Moment lastLook;
 
-    /** How far the monotonic clock has stood still while the machine was suspended. It is added to all readings. */
+    /**
+     * The total time for which the monotonic clock was stopped while the machine was suspended. It is added to all
+     * readings.
+     */
     private long missed;
 
     PeerNode(
@@ -58,7 +61,7 @@ final class PeerNode {
         }
     }
 
-    // ---- calls of the lock manager
+    // ---- calls from the lock manager
 
     void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply, Moment clocks) {
         Moment now = watch(clocks);
@@ -77,7 +80,7 @@ final class PeerNode {
     /**
      * Ends the claim of this ticket, if there is one.
      *
-     * @param next the node that is to have it next, if it asks soon
+     * @param next the node id that gets the lease next if it requests it soon
      * @param reply runs when the wait for {@link Confirmations} ends
      */
     void release(Resource resource, Ticket ticket, @Nullable String next, Runnable reply, Moment clocks) {
@@ -89,7 +92,7 @@ final class PeerNode {
         return record == null || record.isUnused(clocks.nanos() + missed);
     }
 
-    // ---- from the others
+    // ---- from other processes
 
     void receive(Envelope envelope, Moment clocks) {
         Moment now = watch(clocks);
@@ -106,10 +109,9 @@ final class PeerNode {
             }
             return;
         }
-        // Majorities of two groups need not share a voter
+        // The majorities of two different groups need not overlap
         if (envelope.fingerprint() != fingerprint) {
-            String reason = member.node() + " knows another group: "
-                    + member.group().inWords() + ". Give all members the same coordination.peers settings.";
+            String reason = member.node() + " is configured with a different group: " + member.group().inWords() + ". Give all instances the same coordination.peers settings.";
             member.out().answer(from, new Refused(reason));
             return;
         }
@@ -117,7 +119,7 @@ final class PeerNode {
         if (successor != null) {
             return;
         }
-        // A voter also confirms the Free of a process whose requests it refuses
+        // A voter confirms a Free even for a process whose requests it rejects
         if ((message instanceof OfVoter heard && !heard.confirmsFree()) || message instanceof State) {
             requester.requests.refusals.remove(from.nodeId());
         }
@@ -155,7 +157,7 @@ final class PeerNode {
         ceilingTried(clocks);
     }
 
-    /** Returns whether the attempt before had succeeded. */
+    /** Records a failure. Returns whether the previous attempt had succeeded. */
     boolean ceilingFailed(String reason, Moment clocks) {
         boolean isNews = ceiling.failed(reason);
         ceilingTried(clocks);
@@ -177,7 +179,7 @@ final class PeerNode {
         return due == Timers.NEVER ? due : due - missed;
     }
 
-    /** A reading of the clocks, corrected by the time in which the machine was suspended. */
+    /** Returns a reading of the clocks, corrected for the time during which the machine was suspended. */
     Moment here(Moment clocks) {
         return missed == 0 ? clocks : new Moment(clocks.nanos() + missed, clocks.micros());
     }
@@ -193,7 +195,7 @@ final class PeerNode {
         return Map.copyOf(requester.requests.refusals);
     }
 
-    /** Whether its vote counts; true for a process without a vote. */
+    /** Returns whether this process's vote counts, or true if it is not a voter. */
     boolean isIn() {
         return voter == null || voter.isIn();
     }
@@ -216,15 +218,12 @@ final class PeerNode {
 
     private @Nullable String whyNotAsking() {
         if (successor != null) {
-            return "a newer process of " + member.node() + " was heard of, incarnation " + successor.incarnation()
-                    + "; this one is " + member.self().incarnation()
-                    + ". Stop one of them, or give them different coordination.node-id.";
+            return "a newer process of " + member.node() + " was detected, with incarnation " + successor.incarnation() + "; this process has " + member.self().incarnation() + ". Stop one of them, or give them different values for coordination.node-id.";
         }
-        // A cold start relies on processes that ask for nothing while their voter has no memory
+        // A cold start relies on processes making no requests while their own voter is still recovering
         return isIn()
                 ? null
-                : "it has just started, and takes locks when it has read from the other voters, or has waited for as long"
-                        + " as a vote can last that it gave before.";
+                : "it has just started. It can acquire locks once it has read the state of the other" + " voters, or has waited until all its earlier votes have expired.";
     }
 
     private void learn(ProcessId process, Moment now) {
@@ -260,9 +259,9 @@ final class PeerNode {
     }
 
     /**
-     * A wall clock that has run ahead of the monotonic one tells of a machine that was suspended, or set back to an earlier
-     * state: this process may have forgotten grants, leases and messages. The clock goes on from where it would be, so
-     * that no stamp is used again.
+     * If the wall clock has run ahead of the monotonic clock, the machine was suspended or restored to an earlier
+     * state, and this process may have lost grants, leases and messages. The clock then continues from where it would
+     * have been, so that no stamp is reused.
      */
     private Moment watch(Moment clocks) {
         Moment now = here(clocks);

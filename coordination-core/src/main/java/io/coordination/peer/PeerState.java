@@ -2,10 +2,13 @@ package io.coordination.peer;
 
 /** Whether a process of the group may vote. */
 public enum PeerState {
-    /** Its vote does not count yet, and it asks for nothing. */
+    /** The process's vote does not count yet, and it makes no requests. */
     RECOVERING,
-    /** It may ask, and its vote counts if it has one. */
+    /** The process may make requests, and its vote counts if it is a voter. */
     READY,
-    /** A newer process of the same node was heard of. It holds nothing, and is silent until it is closed. */
+    /**
+     * A newer process with the same node id was detected. This process holds no leases, and sends no messages until it
+     * is closed.
+     */
     SUPERSEDED
 }

@@ -3,13 +3,14 @@ package io.coordination.peer;
 import java.time.Duration;
 
 /**
- * The times of the protocol, in nanoseconds. Only the exclusion and the quarantine carry safety.
+ * The timing parameters of the protocol, in nanoseconds. Safety depends only on the exclusion and the quarantine.
  *
- * @param exclusionPerMille a voter excludes others from a lease for this much longer than its holder counts on it
+ * @param exclusionPerMille the time for which a voter excludes others, in thousandths of the lease on which the holder
+ *     relies
  * @param margin how long before the end of its lease a claim ends
- * @param retry after which an ASK without an answer is repeated; doubles to four times as much
- * @param reservation how long a free lease waits for a process with a base that is behind, or for a named successor
- * @param keep how long a voter keeps the record of an unused resource
+ * @param retry the delay before an ASK without a response is retried; it doubles, up to four times this value
+ * @param reservation how long a free lease is reserved for a process whose base is behind, or for a named successor
+ * @param keep how long a voter retains the record of an unused resource
  */
 record PeerTimes(
         long longestGrant,
@@ -22,7 +23,7 @@ record PeerTimes(
 
     static final int MOST_BACK_OFF = 4;
 
-    /** Clock rates differ by 1 % at most: {@code (1 + 0.01) / (1 - 0.01)}, rounded up. */
+    /** Clock rates differ by at most 1%: {@code (1 + 0.01) / (1 - 0.01)}, rounded up. */
     private static final long EXCLUSION_PER_MILLE = 1_021;
 
     static PeerTimes of(PeerGroup group) {
@@ -30,24 +31,33 @@ record PeerTimes(
                 group.longestGrant().toNanos(),
                 group.maxClockDifference().toNanos(),
                 EXCLUSION_PER_MILLE,
-                // The manager above keeps a margin, by which it has stopped before a claim gives back what has run out.
+                // The lock manager has its own margin, so it has stopped before a claim releases an expired lease.
                 0,
                 Duration.ofMillis(200).toNanos(),
                 Duration.ofMillis(250).toNanos(),
                 2 * group.maxClockDifference().toNanos());
     }
 
-    /** How long a voter excludes others for a lease of this length, on a clock that may run faster than the holder's. */
+    /**
+     * Returns how long a voter excludes others for a lease of this length, on a clock that may run faster than the
+     * holder's.
+     */
     long exclusion(long lease) {
         return (lease * exclusionPerMille + 999) / 1_000;
     }
 
-    /** After which a voter that has lost its memory votes again: all it granted before has run out by then. */
+    /**
+     * Returns the time after which a voter that has lost its state votes again. All its earlier grants have expired by
+     * then.
+     */
     long quarantine() {
         return Math.max(exclusion(longestGrant), clockDifference);
     }
 
-    /** How often a waiter tells the voters that it still waits; one silent three times as long loses its place. */
+    /**
+     * Returns the interval at which a waiter signals to the voters that it is still waiting. A waiter that misses three
+     * intervals loses its place.
+     */
     long keepAlive(long lease) {
         return Math.max(1, lease / 3);
     }

@@ -16,12 +16,12 @@ import io.coordination.peer.PeerMessage.Wanted;
 import java.util.List;
 
 /**
- * Lease messages as bytes, version 1, as {@code docs/wire.md} lays them out. Every message has exactly one encoding. The two ends of a link have
- * agreed on the version before. Safe for any thread.
+ * The binary encoding of lease messages, version 1, as specified in {@code docs/wire.md}. Every message has exactly one
+ * encoding. Both ends of a link have already agreed on the version. Thread-safe.
  */
 public final class PeerWire {
 
-    /** The first byte of a message is its place in this list, from 1. Places never change. */
+    /** The first byte of a message is its one-based position in this list. Positions must never change. */
     static final List<Class<? extends PeerMessage>> KINDS = List.of(
             Ask.class,
             Free.class,
@@ -35,7 +35,10 @@ public final class PeerWire {
 
     private PeerWire() {}
 
-    /** Writes all of a message but its ends, which the link knows. Reasons of refusals are cut if they are too long. */
+    /**
+     * Encodes a message without its sender and recipient, which the link already knows. Refusal reasons are truncated
+     * if they are too long.
+     */
     public static Body encode(Envelope envelope) {
         MessageWriter to = new MessageWriter(envelope.from());
         to.octet(KINDS.indexOf(envelope.message().getClass()) + 1);
@@ -46,20 +49,21 @@ public final class PeerWire {
     }
 
     /**
-     * Reads a message of the process at the other end of the link to the node at this end.
+     * Decodes a message from the process at the other end of the link to the instance at this end.
      *
-     * @throws MalformedMessageException if {@link #encode} does not make these bytes; nothing else is thrown
+     * @throws MalformedMessageException if {@link #encode} could not have produced these bytes; no other exception is
+     *     thrown
      */
     public static Envelope decode(ProcessId from, String to, Body body) throws MalformedMessageException {
         MessageReader reader = new MessageReader(from, body);
         int kind = reader.octet();
         if (kind == 0 || kind > KINDS.size()) {
-            throw reader.malformed("there is no kind " + kind);
+            throw reader.malformed("its kind " + kind + " is unknown");
         }
         long fingerprint = reader.fixed();
         long incarnation = reader.signed();
         if (incarnation < Envelope.ANY) {
-            throw reader.malformed("it is for the incarnation " + incarnation);
+            throw reader.malformed("it is addressed to the invalid incarnation " + incarnation);
         }
         PeerMessage message = reader.message(KINDS.get(kind - 1));
         reader.end();

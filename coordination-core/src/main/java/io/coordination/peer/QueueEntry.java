@@ -12,12 +12,12 @@ final class QueueEntry {
     final long base;
     final long lease;
 
-    /** On the voter's monotonic clock; one that was silent until then is gone. */
+    /** The time on the voter's monotonic clock at which this entry expires, unless the waiter sends another request. */
     final long diesAt;
 
     boolean told;
 
-    /** Whether the lease has waited for it once while its base was behind. */
+    /** Whether the lease has already been reserved once for this waiter while its base was behind. */
     boolean reservedOnce;
 
     QueueEntry(ProcessId owner, PeerMessage.Ask ask, long diesAt) {

@@ -14,18 +14,22 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a voter that has lost its memory comes to vote again: by reading from enough others what it may have granted, or by
- * waiting until all of that has run out, or, where it is allowed, by seeing that all voters start anew.
+ * Recovers a voter that has lost its state, so that it can vote again. The voter either reads what it may have granted
+ * from enough other voters, or waits until all of that has expired, or, if allowed, observes that all voters are
+ * restarting.
  */
 final class Recovery {
 
-    /** How a voter without memory comes to vote again. */
+    /** The ways in which a voter that has lost its state may recover. */
     enum Way {
         /** By reading, or by waiting. */
         READ_OR_WAIT,
-        /** By waiting only: the list of voters has changed, and those of the former list are not asked. */
+        /** By waiting only. The list of voters has changed, and the voters of the former list are not queried. */
         WAIT,
-        /** By reading, waiting, or a cold start of all voters, of whom no process may have survived. */
+        /**
+         * By reading, by waiting, or by a cold start of all voters, which requires that none of their processes has
+         * survived.
+         */
         FRESH
     }
 
@@ -89,9 +93,9 @@ final class Recovery {
         return coldVector;
     }
 
-    /** The highest base that may have been granted and forgotten. */
+    /** Returns the highest base that may have been granted before the state was lost. */
     long floor(Moment now) {
-        // After waiting, a voter relies on the clocks: no forgotten base is above its wall clock
+        // After waiting, a voter relies on the clocks: no lost base is above its wall clock
         long floor = now.micros();
         for (Answer answer : adoptable()) {
             floor = Math.max(floor, answer.standing.floor());
@@ -102,25 +106,30 @@ final class Recovery {
     void adopt(ObjLongConsumer<KnownLease> lease) {
         for (Answer answer : adoptable()) {
             member.known().learn(answer.standing.incarnations());
-            answer.leases.forEach((told, until) -> lease.accept(told, until));
+            answer.leases.forEach((known, until) -> lease.accept(known, until));
         }
     }
 
     // ---- rules
 
-    /** The voters of a new list do not know what those of the former list have granted. */
+    /** The voters of a new list do not know what the voters of the former list have granted. */
     static Way wayAfterChange() {
         return Way.WAIT;
     }
 
-    /** An answer whose sender was replaced since, as another answer knows, may lack what the successor knows. */
+    /**
+     * If another response shows that the sender has since been replaced, this response may lack what the successor
+     * knows.
+     */
     boolean isVoid(String node, Answer answer) {
         return answers.values().stream()
                 .anyMatch(
                         other -> other.standing.incarnations().getOrDefault(node, Long.MIN_VALUE) > answer.incarnation);
     }
 
-    /** All voters have started anew, as this one has seen, and no other member may hold a lease. */
+    /**
+     * Returns whether this voter has observed that all voters have restarted, and no other instance can hold a lease.
+     */
     boolean isColdStart(Moment now) {
         // Workers may hold leases that no voter remembers. A base from a clock that runs ahead may be above this clock.
         if (way != Way.FRESH
@@ -142,7 +151,7 @@ final class Recovery {
             return;
         }
         answers.entrySet().removeIf(entry -> isVoid(entry.getKey(), entry.getValue()));
-        // So many answers include a voter of every quorum that this one was part of
+        // This many responses include a voter from every quorum that this voter was part of
         if (way != Way.WAIT && adoptable().size() >= member.group().blocking()) {
             in = true;
         } else if (isColdStart(now)) {
@@ -166,7 +175,7 @@ final class Recovery {
         return vector;
     }
 
-    /** The answer of one other voter, as far as it has come. */
+    /** The response of one other voter, which may still be incomplete. */
     static final class Answer {
 
         final long incarnation;
@@ -175,7 +184,7 @@ final class Recovery {
         final Standing standing;
         final @Nullable Map<String, Long> coldVector;
 
-        /** With the end of each one on the monotonic clock of this process. */
+        /** The leases, each with its expiry on this process's monotonic clock. */
         final Map<KnownLease, Long> leases = new LinkedHashMap<>();
 
         private final boolean[] parts;

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The answers that a claim owes to the lock manager: one for each call, as soon as the votes decide it. */
+/** The responses that a claim owes to the lock manager: one per call, as soon as the votes decide it. */
 final class Replies {
 
     private final Claim claim;
@@ -25,7 +25,7 @@ final class Replies {
 
     void toAcquire(Consumer<? super AcquireAnswer> answer, Moment now) {
         if (acquire != null) {
-            answer(new AcquireAnswer.Unknown(new TimeoutException("asked again before the voters had answered")));
+            answer(new AcquireAnswer.Unknown(new TimeoutException("the request was repeated before the voters had responded")));
         }
         acquire = answer;
         calledAt = now.nanos();
@@ -33,7 +33,7 @@ final class Replies {
 
     void toRenew(Consumer<? super RenewAnswer> answer, Moment now) {
         if (renew != null) {
-            renewed(new RenewAnswer.Unknown(new TimeoutException("asked again before the voters had answered")));
+            renewed(new RenewAnswer.Unknown(new TimeoutException("the request was repeated before the voters had responded")));
         }
         renew = answer;
         calledAt = now.nanos();
@@ -41,12 +41,12 @@ final class Replies {
 
     void released() {
         if (acquire != null) {
-            answer(new AcquireAnswer.Unknown(new TimeoutException("released before the voters had answered")));
+            answer(new AcquireAnswer.Unknown(new TimeoutException("the lease was released before the voters had responded")));
         }
         renewed(new RenewAnswer.NotHeld());
     }
 
-    /** Whether the lock manager waits for the lease. */
+    /** Returns whether the lock manager is waiting for the lease. */
     boolean isAwaited() {
         return acquire != null;
     }
@@ -55,7 +55,7 @@ final class Replies {
         return renew != null;
     }
 
-    /** When an answer is owed even if nothing is heard. */
+    /** Returns the time at which a response is due even if no voter responds. */
     long due() {
         if (acquire == null && renew == null) {
             return Timers.NEVER;
@@ -111,7 +111,7 @@ final class Replies {
         }
     }
 
-    /** It is worth asking again when so many of the leases in the way have run out that a majority could meet. */
+    /** A retry is worthwhile once enough of the conflicting leases have expired for a majority to be possible. */
     private void busy(Moment now) {
         long[] freeAt = claim.votes.stream()
                 .filter(vote -> vote.queued)
