@@ -6,22 +6,25 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an operation is run. Immutable; {@code with...} methods return a copy. If several times limit an operation, the
- * earliest counts.
+ * Options for running an operation. Immutable; {@code with...} methods return a copy. If several time limits apply to
+ * an operation, the earliest one wins.
  *
  * @param priority default {@link Priority#MEDIUM}
- * @param timeout how long the body may take, from its turn; null for no limit; default 30 s
- * @param queueTimeout how long the turn may take to come, dependencies included; null, the default, for no limit
- * @param deadline how long everything up to the end of the body may take, from the submission; null, the default, for no limit.
- *     One that runs within another has no more time than that one has left.
- * @param interrupt whether a body that is to end is interrupted, beside being told by its context; default true
- * @param cancelGrace how long such a body may take to leave before it counts as abandoned; default 5 s
- * @param onAbandoned what then happens to its turn; default {@link OnAbandoned#HOLD}
- * @param retries how often a body that threw is tried again, in the same turn and before anything is undone; default 0
- * @param retryBackoff the pause before the first retry, doubled before each further one; default 100 ms
- * @param rollbackTimeout how long one rollback may take, with all its attempts; default 30 s
- * @param rollbackAttempts how often a rollback that throws is tried in all; default 3
- * @param whenDuplicate what happens if the id is that of an operation that is not over; default {@link WhenDuplicate#REJECT}
+ * @param timeout how long the body may run, measured from the start of its turn; null for no limit; default 30 s
+ * @param queueTimeout how long the operation may wait for its turn, including the wait for dependencies; null, the
+ *     default, for no limit
+ * @param deadline the time allowed from submission to the end of the body; null, the default, for no limit. A nested
+ *     operation is also limited by the remaining time of the outer operation.
+ * @param interrupt whether a body that must stop is interrupted, in addition to being signaled through its context;
+ *     default true
+ * @param cancelGrace how long such a body may take to exit before it is considered abandoned; default 5 s
+ * @param onAbandoned what happens to the turn of an abandoned operation; default {@link OnAbandoned#HOLD}
+ * @param retries how many times a body that threw is retried, in the same turn and before anything is rolled back;
+ *     default 0
+ * @param retryBackoff the delay before the first retry, doubled for each further retry; default 100 ms
+ * @param rollbackTimeout how long one rollback may take, including all its attempts; default 30 s
+ * @param rollbackAttempts the total number of attempts for a rollback that throws; default 3
+ * @param whenDuplicate what happens if an unfinished operation has the same id; default {@link WhenDuplicate#REJECT}
  */
 public record OperationOptions(
         Priority priority,
@@ -37,7 +40,7 @@ public record OperationOptions(
         int rollbackAttempts,
         WhenDuplicate whenDuplicate) {
 
-    /** The longest duration that any option takes. */
+    /** The maximum duration that any option accepts. */
     public static final Duration LONGEST = Duration.ofDays(365);
 
     private static final int MOST_ATTEMPTS = 1_000;
@@ -71,47 +74,47 @@ public record OperationOptions(
         requireBetween("rollbackAttempts", rollbackAttempts, 1);
     }
 
-    /** {@return the defaults: medium priority, 30 s for the body, no limit for the wait} */
+    /** {@return the defaults: medium priority, a timeout of 30 s for the body, and no queue timeout} */
     public static OperationOptions defaults() {
         return DEFAULTS;
     }
 
-    /** {@return a copy with another {@link #priority()}} */
+    /** {@return a copy with the given {@link #priority()}} */
     public OperationOptions withPriority(Priority value) {
         return with(draft -> draft.priority = value);
     }
 
-    /** {@return a copy with another {@link #timeout()}} */
+    /** {@return a copy with the given {@link #timeout()}} */
     public OperationOptions withTimeout(@Nullable Duration value) {
         return with(draft -> draft.timeout = value);
     }
 
-    /** {@return a copy with another {@link #queueTimeout()}} */
+    /** {@return a copy with the given {@link #queueTimeout()}} */
     public OperationOptions withQueueTimeout(@Nullable Duration value) {
         return with(draft -> draft.queueTimeout = value);
     }
 
-    /** {@return a copy with another {@link #deadline()}} */
+    /** {@return a copy with the given {@link #deadline()}} */
     public OperationOptions withDeadline(@Nullable Duration value) {
         return with(draft -> draft.deadline = value);
     }
 
-    /** {@return a copy with another {@link #interrupt()}} */
+    /** {@return a copy with the given {@link #interrupt()} setting} */
     public OperationOptions withInterrupt(boolean value) {
         return with(draft -> draft.interrupt = value);
     }
 
-    /** {@return a copy with another {@link #cancelGrace()}} */
+    /** {@return a copy with the given {@link #cancelGrace()}} */
     public OperationOptions withCancelGrace(Duration value) {
         return with(draft -> draft.cancelGrace = value);
     }
 
-    /** {@return a copy with another {@link #onAbandoned()}} */
+    /** {@return a copy with the given {@link #onAbandoned()} policy} */
     public OperationOptions withOnAbandoned(OnAbandoned value) {
         return with(draft -> draft.onAbandoned = value);
     }
 
-    /** {@return a copy with other {@link #retries()}, 0 for none, and another {@link #retryBackoff()}} */
+    /** {@return a copy with the given {@link #retries()} (0 for none) and {@link #retryBackoff()}} */
     public OperationOptions withRetries(int value, Duration backoff) {
         return with(draft -> {
             draft.retries = value;
@@ -119,17 +122,17 @@ public record OperationOptions(
         });
     }
 
-    /** {@return a copy with another {@link #rollbackTimeout()}} */
+    /** {@return a copy with the given {@link #rollbackTimeout()}} */
     public OperationOptions withRollbackTimeout(Duration value) {
         return with(draft -> draft.rollbackTimeout = value);
     }
 
-    /** {@return a copy with another {@link #rollbackAttempts()}} */
+    /** {@return a copy with the given {@link #rollbackAttempts()}} */
     public OperationOptions withRollbackAttempts(int value) {
         return with(draft -> draft.rollbackAttempts = value);
     }
 
-    /** {@return a copy with another {@link #whenDuplicate()}} */
+    /** {@return a copy with the given {@link #whenDuplicate()} policy} */
     public OperationOptions withWhenDuplicate(WhenDuplicate value) {
         return with(draft -> draft.whenDuplicate = value);
     }
@@ -140,7 +143,7 @@ public record OperationOptions(
         return draft.options();
     }
 
-    /** The pause after so many attempts that failed. */
+    /** Returns the delay after the given number of failed attempts. */
     long backoffNanos(int attempts) {
         int doublings = Math.min(attempts - 1, MOST_DOUBLINGS);
         long first = retryBackoff.toNanos();
@@ -151,7 +154,7 @@ public record OperationOptions(
     static void requirePositive(String what, @Nullable Duration value) {
         if (value != null && (value.isNegative() || value.isZero() || value.compareTo(LONGEST) > 0)) {
             throw new IllegalArgumentException(
-                    what + " is positive and at most " + LONGEST.toDays() + " days, but was " + value + ".");
+                    what + " must be positive and at most " + LONGEST.toDays() + " days, but was " + value + ".");
         }
     }
 
@@ -159,18 +162,18 @@ public record OperationOptions(
         Objects.requireNonNull(value, what);
         if (value.isNegative() || value.compareTo(LONGEST) > 0) {
             throw new IllegalArgumentException(
-                    what + " is not negative and at most " + LONGEST.toDays() + " days, but was " + value + ".");
+                    what + " must not be negative or longer than " + LONGEST.toDays() + " days, but was " + value + ".");
         }
     }
 
     private static void requireBetween(String what, int value, int least) {
         if (value < least || value > MOST_ATTEMPTS) {
             throw new IllegalArgumentException(
-                    what + " is " + least + " to " + MOST_ATTEMPTS + ", but was " + value + ".");
+                    what + " must be between " + least + " and " + MOST_ATTEMPTS + ", but was " + value + ".");
         }
     }
 
-    /** A copy of these options that can be changed. */
+    /** A mutable copy of these options. */
     private final class Draft {
 
         private Priority priority = OperationOptions.this.priority;

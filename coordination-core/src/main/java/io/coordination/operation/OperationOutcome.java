@@ -1,19 +1,19 @@
 package io.coordination.operation;
 
-/** The outcome that the caller of an operation was told. Never changes afterwards. */
+/** The outcome reported to the caller of an operation. It never changes once reported. */
 public enum OperationOutcome {
-    /** The body has returned, and its caller was told so. */
+    /** The body returned, and success was reported to the caller. */
     SUCCEEDED,
-    /** The body threw. */
+    /** The body threw an exception. */
     FAILED,
-    /** The body did not end in time. */
+    /** The body did not finish in time. */
     TIMED_OUT,
-    /** It was cancelled, queued or running; or lost its lease while it ran. */
+    /** The operation was cancelled while queued or running, or it lost its lease while running. */
     CANCELLED,
-    /** Something on which it depends did not succeed; its body never started. */
+    /** A dependency did not succeed; the body never started. */
     SKIPPED,
-    /** Its turn did not come in time; its body never started. */
+    /** The operation did not get its turn in time; the body never started. */
     EXPIRED,
-    /** It had to make room in a full queue for something more urgent; its body never started. */
+    /** The operation was evicted from a full queue by one with a higher priority; the body never started. */
     EVICTED
 }

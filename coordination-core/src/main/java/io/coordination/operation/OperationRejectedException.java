@@ -3,24 +3,24 @@ package io.coordination.operation;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 
-/** Thrown when an operation is not taken, or taken back out of the queue. Nothing of it has run. */
+/** Thrown when an operation is not accepted or is evicted from the queue. No part of the operation has run. */
 public final class OperationRejectedException extends RejectedExecutionException {
 
     private static final long serialVersionUID = 1L;
 
-    /** Why an operation is refused. */
+    /** The reason for rejecting an operation. */
     public enum Reason {
-        /** The queue has no room for one of its priority. */
+        /** The queue has no capacity left for an operation of this priority. */
         QUEUE_FULL,
-        /** An operation of this id is not over yet. */
+        /** An operation with the same id has not finished yet. */
         DUPLICATE,
-        /** It depends on itself, by way of others or of one within which it runs. */
+        /** The operation depends on itself, through other operations or through an operation in which it is nested. */
         CYCLE,
-        /** It depends on an id that is not known, or not known any more. */
+        /** The operation depends on an id that is unknown or no longer retained. */
         UNKNOWN_DEPENDENCY,
         /** The executor is shutting down. */
         SHUT_DOWN,
-        /** It was queued, and made room for a more urgent one. */
+        /** The operation was queued, and then evicted by one with a higher priority. */
         EVICTED
     }
 
@@ -40,12 +40,12 @@ public final class OperationRejectedException extends RejectedExecutionException
         return id;
     }
 
-    /** {@return why} */
+    /** {@return the reason for the rejection} */
     public Reason reason() {
         return reason;
     }
 
-    /** {@return the ids along a cycle; the two ids of an unknown dependency; else empty} */
+    /** {@return the ids along a cycle, the two ids involved in an unknown dependency, or otherwise an empty list} */
     public List<String> path() {
         return path;
     }

@@ -6,19 +6,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation that is over.
+ * The report of a finished operation.
  *
- * @param priority as given
- * @param outcome what the caller was told
- * @param body what became of the body
- * @param attempts how often the body was begun
- * @param waited from the submission to the turn, or to the end if it never came
- * @param ran from the turn to the end of the body; zero if it never came
- * @param failure what the caller was told went wrong; null if it succeeded
- * @param rollbacks what was undone with this one, in that order: itself, and what had succeeded within it. An operation that failed within it
- *     has a report of its own.
- * @param within id of the operation in whose turn it ran; null if it had its own
- * @param endedAt wall clock
+ * @param priority the priority as submitted
+ * @param outcome the outcome reported to the caller
+ * @param body the outcome of the body
+ * @param attempts how many times the body was started
+ * @param waited the time from submission to the start of the turn, or to the end of the operation if it never got a
+ *     turn
+ * @param ran the time from the start of the turn to the end of the body; zero if the operation never got a turn
+ * @param failure the failure reported to the caller; null if the operation succeeded
+ * @param rollbacks the rollbacks of this operation and of its successful nested operations, in execution order. A
+ *     nested operation that failed has its own report.
+ * @param within the id of the operation in whose turn this one ran; null if it had its own turn
+ * @param endedAt the wall-clock time at which the operation finished
  */
 public record OperationReport(
         String id,
@@ -38,12 +39,12 @@ public record OperationReport(
         rollbacks = List.copyOf(rollbacks);
     }
 
-    /** {@return whether the body did its work although the caller was told otherwise} */
+    /** {@return whether the body succeeded although a different outcome was reported to the caller} */
     public boolean late() {
         return body == BodyOutcome.SUCCEEDED && outcome != OperationOutcome.SUCCEEDED;
     }
 
-    /** {@return whether something that was to be undone was not} */
+    /** {@return whether any rollback failed} */
     public boolean rollbackFailed() {
         return rollbacks.stream().anyMatch(rollback -> rollback.failure() != null);
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Describes operations to callers and observers. */
+/** Creates the reports, statuses and counts that callers and observers receive. */
 final class OperationReports {
 
     private OperationReports() {}
@@ -88,7 +88,7 @@ final class OperationReports {
                 turns.book.ended.size());
     }
 
-    /** From the submission to the turn, or to now. */
+    /** Returns the time from submission to the start of the turn, or until now if the turn has not started. */
     static Duration waited(Turn turn, Moment now) {
         long until = turn.run == null ? now.nanos() : turn.run.begunAt;
         return Duration.ofNanos(Math.max(0, until - turn.submittedAt));

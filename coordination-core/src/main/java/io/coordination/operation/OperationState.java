@@ -2,16 +2,16 @@ package io.coordination.operation;
 
 /** The state of an operation. */
 public enum OperationState {
-    /** Waits for operations on which it depends. */
+    /** Waiting for its dependencies. */
     WAITING,
-    /** Waits for its turn. */
+    /** Waiting for its turn. */
     QUEUED,
-    /** Its body is inside, or pauses before another attempt, or has left and waits for the transaction of its caller to end. */
+    /** The body is running, is waiting for a retry, or has exited and the caller's transaction has not ended yet. */
     RUNNING,
-    /** Its caller was told of a time-out or a cancellation long ago, and its body is still inside. */
+    /** A timeout or cancellation was reported to the caller, and the body is still running after the grace period. */
     ABANDONED,
-    /** Its body has left, and what it did is being undone. */
+    /** The body has exited, and its work is being rolled back. */
     ROLLING_BACK,
-    /** Over: nothing of it runs any more, and its turn has passed on. */
+    /** Finished: no part of the operation is running, and its turn has been released. */
     SETTLED
 }

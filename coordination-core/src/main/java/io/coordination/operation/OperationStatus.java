@@ -6,15 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The status of an operation that is not over.
+ * The status of an unfinished operation.
  *
- * @param key null if none
- * @param priority the one in force: that of the most urgent operation that depends on it, if higher than its own
- * @param submittedAt wall clock
- * @param waited from the submission to the turn, or to now
- * @param ran from the turn to now; zero if it has not come
- * @param waitsFor ids of operations that have to end first; at most {@value #MOST_SHOWN}
- * @param thread on which the body runs; null if on none
+ * @param key the key of the operation; null if it has none
+ * @param priority the effective priority: the highest of its own priority and those of the operations that depend on it
+ * @param submittedAt the wall-clock time of submission
+ * @param waited the time from submission to the start of the turn, or until now if the turn has not started
+ * @param ran the time since the start of the turn; zero if the turn has not started
+ * @param waitsFor the ids of the operations that must finish first; at most {@value #MOST_SHOWN}
+ * @param thread the thread that runs the body; null if there is none
  */
 public record OperationStatus(
         String id,
@@ -28,7 +28,7 @@ public record OperationStatus(
         List<String> waitsFor,
         @Nullable String thread) {
 
-    /** How many ids of operations that have to end first are told. */
+    /** The maximum number of ids listed in {@link #waitsFor()}. */
     public static final int MOST_SHOWN = 20;
 
     public OperationStatus {

@@ -3,11 +3,12 @@ package io.coordination.operation;
 import io.coordination.Transactions;
 
 /**
- * Carries the context of a thread that submits an operation (a trace, a logging context, the user) to where the code of
- * the operation runs.
+ * Propagates the context of the submitting thread (such as a trace, a logging context or the user) to the thread that
+ * runs the operation.
  *
- * <p>Threads: {@link #of} is called on the thread that gives the operation; {@link Surrounding#enter} and its scope on
- * the one that runs code of it. Blocking: must not. Failure: what they throw is logged, and the operation runs without.
+ * <p>Threads: {@link #of} is called on the submitting thread; {@link Surrounding#enter} and its scope are called on the
+ * thread that runs the operation's code. Implementations must not block. Exceptions are logged, and the operation then
+ * runs without the context.
  */
 @FunctionalInterface
 public interface OperationSurroundings {
@@ -18,32 +19,34 @@ public interface OperationSurroundings {
     /** The context of one operation. */
     interface Surrounding {
 
-        /** No context. */
+        /** An empty context. */
         Surrounding NONE = () -> Scope.NONE;
 
-        /** Puts it in place on the calling thread, around an attempt or a rollback, until the scope is closed. */
+        /**
+         * Applies the context to the calling thread for an attempt or a rollback, until the returned scope is closed.
+         */
         Scope enter();
 
         /**
-         * {@return the transactions in which the body may run} An operation that runs in one has its key until that has
-         * ended, and is undone afterwards.
+         * {@return the transactions in which the body may run} An operation that runs in a transaction keeps its key
+         * until the transaction has ended, and is rolled back only after that.
          */
         default Transactions transactions() {
             return Transactions.NONE;
         }
 
-        /** The operation is over. */
+        /** Called when the operation has finished. */
         default void ended(OperationReport report) {}
     }
 
-    /** Keeps the context in place until it is closed. */
+    /** Keeps the context active until it is closed. */
     @FunctionalInterface
     interface Scope extends AutoCloseable {
 
-        /** Does nothing. */
+        /** A scope that does nothing. */
         Scope NONE = () -> {};
 
-        /** Puts back what was there before, on the same thread. */
+        /** Restores the previous context. Called on the thread that opened the scope. */
         @Override
         void close();
     }

@@ -3,16 +3,16 @@ package io.coordination.operation;
 import io.coordination.CoordinationException;
 import java.time.Duration;
 
-/** Thrown when an operation took too long. Its body may still be inside; its rollback runs after it has left. */
+/** Thrown when an operation times out. Its body may still be running; the rollback runs after the body has exited. */
 public final class OperationTimeoutException extends CoordinationException {
 
     private static final long serialVersionUID = 1L;
 
-    /** Where the operation was when its time was up. */
+    /** The phase in which the operation timed out. */
     public enum Phase {
-        /** Its turn had not come. */
+        /** The operation was waiting for its turn. */
         QUEUED,
-        /** Its body was inside. */
+        /** The body was running. */
         RUNNING
     }
 
@@ -28,16 +28,12 @@ public final class OperationTimeoutException extends CoordinationException {
     }
 
     static OperationTimeoutException queued(String name, String id, Duration waited) {
-        String message = "The turn of the operation " + name + " (" + id + ") did not come within " + waited.toMillis()
-                + " ms. Its body never ran. Allow more time in the queue, or more operations at a time.";
+        String message = "The operation " + name + " (" + id + ") did not get its turn within " + waited.toMillis() + " ms. Its body never ran. Increase the queue timeout or the concurrency.";
         return new OperationTimeoutException(id, message, waited, Phase.QUEUED);
     }
 
     static OperationTimeoutException running(String name, String id, Duration ran, boolean isUndone) {
-        String message = "The operation " + name + " (" + id + ") did not end within " + ran.toMillis()
-                + " ms. It was told to stop"
-                + (isUndone ? "; its rollback runs after it has returned" : ", and has no rollback: what it did stays")
-                + ". Raise its time-out, or make it heed interrupts.";
+        String message = "The operation " + name + " (" + id + ") did not finish within " + ran.toMillis() + " ms. It was asked to stop" + (isUndone ? "; its rollback runs after it has returned" : " and has no rollback, so its changes remain") + ". Increase its timeout, or make it respond to interrupts.";
         return new OperationTimeoutException(id, message, ran, Phase.RUNNING);
     }
 
@@ -46,12 +42,14 @@ public final class OperationTimeoutException extends CoordinationException {
         return id;
     }
 
-    /** {@return the time since the submission if it was queued, since its turn if it ran} */
+    /**
+     * {@return the time since submission if the operation was queued, or since the start of its turn if it was running}
+     */
     public Duration elapsed() {
         return elapsed;
     }
 
-    /** {@return what took too long} */
+    /** {@return the phase in which the operation timed out} */
     public Phase phase() {
         return phase;
     }

@@ -1,19 +1,24 @@
 package io.coordination.operation;
 
-/** How urgent an operation is, the most urgent first. */
+/** The priority of an operation, declared from highest to lowest. */
 public enum Priority {
-    /** Comes before all others however long these have waited, and finds room in a queue that is full for them. */
+    /**
+     * Runs before all other priorities, however long those have waited, and can use queue capacity that is reserved for
+     * it.
+     */
     CRITICAL(0),
-    /** Comes before those of lower priority, unless they have waited longer by the aging interval for each level. */
+    /**
+     * Runs before lower-priority operations, unless they have waited longer by one aging interval per priority level.
+     */
     HIGH(1),
-    /** Before low ones. */
+    /** Runs before low-priority operations. */
     MEDIUM(2),
-    /** When nothing else waits, or it has waited long enough. */
+    /** Runs when no other operation is waiting, or after it has waited long enough. */
     LOW(3);
 
     static final int LEVELS = 4;
 
-    /** 0 for the most urgent. */
+    /** The numeric level; 0 is the highest priority. */
     final int level;
 
     Priority(int level) {

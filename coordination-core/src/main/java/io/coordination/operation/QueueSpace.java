@@ -9,10 +9,13 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The places in the queue: how many there are for which priority, and which operation is evicted for a more urgent one. */
+/** Enforces the queue capacity for each priority, and selects operations to evict in favor of higher-priority ones. */
 record QueueSpace(TurnBook book, Dependents dependents) {
 
-    /** Returns the first of these for which there is no place, and changes nothing; null if all have one. */
+    /**
+     * Returns null if all given operations fit. Otherwise changes nothing and returns the first operation that does not
+     * fit.
+     */
     @Nullable
     Turn make(List<? extends Turn> turns, long now) {
         List<Turn> leaving = new ArrayList<>(0);
@@ -55,12 +58,14 @@ record QueueSpace(TurnBook book, Dependents dependents) {
     }
 
     private OperationRejectedException evicted(Turn victim) {
-        String message = "The operation " + victim + " had to make room for a more urgent one in the full queue of "
-                + book.rules.executor() + ". Its body never ran. Give it again later, or enlarge the queue.";
+        String message = "The operation " + victim + " was evicted from the full queue of " + book.rules.executor() + " by an operation with a higher priority. Its body never ran." + " Submit it again later, or increase the queue capacity.";
         return new OperationRejectedException(victim.id, Reason.EVICTED, List.of(), message);
     }
 
-    /** Direct and indirect dependencies of these. They are as urgent as these, and never evicted for them. */
+    /**
+     * Returns the direct and indirect dependencies of the given operations. Dependencies inherit their priority and are
+     * never evicted for them.
+     */
     Set<Turn> prerequisitesOf(List<? extends Turn> turns) {
         Set<Turn> all = new HashSet<>();
         Deque<Turn> left = new ArrayDeque<>();
@@ -81,7 +86,7 @@ record QueueSpace(TurnBook book, Dependents dependents) {
         return all;
     }
 
-    /** The operation to evict for a more urgent one; null if there is none. */
+    /** Returns the operation to evict for a higher-priority one, or null if there is none. */
     @Nullable
     Turn victim(Turn turn, Set<Turn> spared) {
         for (Turn victim : book.evictable) {

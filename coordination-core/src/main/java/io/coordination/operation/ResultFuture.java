@@ -11,12 +11,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A future of an operation. Only the executor completes it. Cancelling it cancels the operation. A thread that waits
- * for it within another operation lends the turn of that one.
+ * The future of an operation. Only the executor completes it, and cancelling it cancels the operation. A thread that
+ * waits for it from within another operation lends that operation's turn.
  *
- * <p>It consists of two futures. Threads wait for {@link #said}, which has no stages of callers and so can be completed
- * at once on any thread. Stages of callers are built on this future, and run when the executor {@link #passOn passes
- * the result on}.
+ * <p>It consists of two futures. Threads wait on {@link #said}, which has no dependent stages from callers and can
+ * therefore be completed immediately on any thread. Callers attach their stages to this future, and those stages run
+ * when the executor {@link #passOn propagates the result}.
  */
 final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T> {
 
@@ -29,7 +29,7 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
     interface Source {
         String id();
 
-        /** Returns whether it has reached this end in time. */
+        /** Returns whether the operation reached the given point before the timeout. */
         boolean await(End end, long nanos) throws InterruptedException;
 
         boolean cancel(String reason);
@@ -49,12 +49,12 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
         said.complete(value);
     }
 
-    /** Whether {@link #passOn} runs code of callers. */
+    /** Whether {@link #passOn} would run caller code. */
     boolean hasStages() {
         return getNumberOfDependents() > 0;
     }
 
-    /** Completes the stages of callers on the calling thread, once the result is there. A second call changes nothing. */
+    /** Runs the dependent stages on the calling thread once the result is available. Further calls have no effect. */
     void passOn() {
         CompletableFuture<Boolean> unused = said.handle(
                 (value, failure) -> failure == null ? super.complete(value) : super.completeExceptionally(failure));
@@ -80,17 +80,20 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
         return said.getNow(valueIfAbsent);
     }
 
-    /** New in JDK 19, as is {@link #exceptionNow}. The third method, {@code state()}, has a type that JDK 17 lacks. */
+    /**
+     * Added in JDK 19, like {@link #exceptionNow}. The third new method, {@code state()}, returns a type that JDK 17
+     * lacks.
+     */
     public T resultNow() {
         if (!isDone() || isCompletedExceptionally()) {
-            throw new IllegalStateException("The operation " + call + " has no result now.");
+            throw new IllegalStateException("The operation " + call + " has not completed with a result.");
         }
         return said.join();
     }
 
     public Throwable exceptionNow() {
         if (!isCompletedExceptionally()) {
-            throw new IllegalStateException("The operation " + call + " has not failed by now.");
+            throw new IllegalStateException("The operation " + call + " has not completed with an exception.");
         }
         return said.handle((value, failure) -> failure).join();
     }
@@ -106,7 +109,7 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
     @Override
     public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
         if (!isDone() && !call.await(end, unit.toNanos(timeout))) {
-            throw new TimeoutException("The operation " + call.id() + " had not ended in time.");
+            throw new TimeoutException("The operation " + call.id() + " did not finish in time.");
         }
         return said.get(timeout, unit);
     }
@@ -147,13 +150,13 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
         throw onlyTheExecutor();
     }
 
-    /** Returns a copy that ends in time. This future, and the operation, go on. */
+    /** Returns a copy to which the timeout applies. This future and the operation are not affected. */
     @Override
     public CompletableFuture<T> completeOnTimeout(T value, long timeout, TimeUnit unit) {
         return Callbacks.completeOnTimeout(copy(), value, timeout, unit);
     }
 
-    /** Returns a copy that ends in time. This future, and the operation, go on. */
+    /** Returns a copy to which the timeout applies. This future and the operation are not affected. */
     @Override
     public CompletableFuture<T> orTimeout(long timeout, TimeUnit unit) {
         return Callbacks.orTimeout(copy(), timeout, unit);
@@ -171,6 +174,6 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
 
     private static UnsupportedOperationException onlyTheExecutor() {
         return new UnsupportedOperationException(
-                "Only the executor completes the future of an operation. Cancel it, or take a copy() to complete.");
+                "Only the executor can complete the future of an operation." + " Cancel it, or complete a copy() instead.");
     }
 }

@@ -1,12 +1,13 @@
 package io.coordination.operation;
 
 /**
- * Undoes what an operation has done, wholly or in part. Runs in the turn of the operation after its body has left, never
- * beside it, and is not interrupted by whatever ended the body. May be tried several times, so it is to be idempotent.
+ * Undoes the complete or partial work of an operation. Runs in the operation's turn after the body has exited, never
+ * concurrently with it, and is not interrupted by the event that stopped the body. It may be retried, so it must be
+ * idempotent.
  */
 @FunctionalInterface
 public interface Rollback {
 
-    /** Undoes. An exception is reported, and the other rollbacks run all the same. */
+    /** Undoes the work. If this method throws, the exception is reported and the other rollbacks still run. */
     void undo(RollbackContext context) throws Exception;
 }

@@ -4,15 +4,17 @@ import io.coordination.lock.Lease;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why an operation is rolled back, and what there is to undo. Id and name are those of the operation that is undone.
+ * Describes why an operation is rolled back and what must be undone. The id and name identify the operation being
+ * rolled back.
  *
- * @param reason why it is
- * @param body what became of its body: a failed one may have done a part of its work
- * @param cause what the body threw, or what ended it; for one that succeeded, what ended the outer operation or the transaction
- * @param result what the body returned, where it succeeded; also when it did so too late
- * @param attempt 1 for the first
- * @param lease the lease under which the rollback runs, where the operation has a lock; valid when the rollback begins
- * @param attemptId as {@link OperationContext#attemptId()} of the body
+ * @param reason the reason for the rollback
+ * @param body the outcome of the body; a failed body may have done part of its work
+ * @param cause the exception that the body threw or that stopped it; if the body succeeded, the exception that ended
+ *     the outer operation or the transaction
+ * @param result the value that the body returned if it succeeded, even if it returned too late
+ * @param attempt the attempt number, starting at 1
+ * @param lease the lease under which the rollback runs, if the operation has a lock; valid when the rollback begins
+ * @param attemptId the {@link OperationContext#attemptId()} of the body
  */
 public record RollbackContext(
         String id,
@@ -25,7 +27,7 @@ public record RollbackContext(
         @Nullable Lease lease,
         String attemptId) {
 
-    /** For an operation that is not durable, whose attempt id is its id. */
+    /** Creates the context for a non-durable operation, whose attempt id equals its id. */
     public RollbackContext(
             String id,
             String name,
@@ -42,15 +44,15 @@ public record RollbackContext(
         return new RollbackContext(id, name, reason, body, cause, result, attempt, held, attemptId);
     }
 
-    /** Why an operation is rolled back. */
+    /** The reason for a rollback. */
     public enum Reason {
-        /** Its body threw. */
+        /** The body threw an exception. */
         FAILED,
-        /** Its body did not end in time; it has by now. */
+        /** The body did not finish in time, but has exited since. */
         TIMED_OUT,
-        /** It was cancelled, or lost its lease. */
+        /** The operation was cancelled or lost its lease. */
         CANCELLED,
-        /** It succeeded, and the operation within which it ran did not, or the transaction in which it was called was rolled back. */
+        /** The operation succeeded, but the outer operation did not, or the calling transaction was rolled back. */
         OUTER_FAILED
     }
 }

@@ -4,15 +4,17 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A rollback that is over. Id and name are those of the operation that was undone.
+ * The report of a finished rollback. The id and name identify the operation that was rolled back.
  *
- * @param attempts how often it was tried; 0 if it could not be, for want of a lease
- * @param took with all attempts
- * @param timedOut whether it did not end in time
- * @param failure why it failed; null if it did not
- * @param again an operation that repeats the rollback, with its key, lock and surroundings; null if it has not failed, or is durable
- * @param isDurable whether the journal of durable operations repeats the rollback until it succeeds
- * @param recoveredFrom the node id of the instance that left the operation open in the journal; null if the rollback ran as part of the call
+ * @param attempts the number of attempts; 0 if the rollback could not run because no lease was acquired
+ * @param took the total duration of all attempts
+ * @param timedOut whether the rollback timed out
+ * @param failure the cause of the failure; null if the rollback succeeded
+ * @param again an operation that retries the rollback with the same key, lock and context; null if the rollback
+ *     succeeded or is durable
+ * @param isDurable whether the journal of durable operations retries the rollback until it succeeds
+ * @param recoveredFrom the node id of the instance that left the operation open in the journal; null if the rollback
+ *     ran as part of the call
  */
 public record RollbackReport(
         String id,
@@ -25,7 +27,7 @@ public record RollbackReport(
         boolean isDurable,
         @Nullable String recoveredFrom) {
 
-    /** Reports a rollback of an operation that is not durable. */
+    /** Creates a report for the rollback of a non-durable operation. */
     public RollbackReport(
             String id,
             String name,
@@ -37,7 +39,7 @@ public record RollbackReport(
         this(id, name, attempts, took, timedOut, failure, again, false, null);
     }
 
-    /** Reports a rollback that is not to be repeated. */
+    /** Creates a report for a rollback that will not be retried. */
     public RollbackReport(
             String id, String name, int attempts, Duration took, boolean timedOut, @Nullable Throwable failure) {
         this(id, name, attempts, took, timedOut, failure, null);

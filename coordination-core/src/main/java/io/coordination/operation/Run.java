@@ -10,12 +10,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The course of one operation after its turn has come. A pure state machine: it is told what happened, and returns
- * what to do next. An outcome never changes, and nothing is undone while the body runs.
+ * Tracks an operation from the start of its turn. A pure state machine: it receives events and returns the next action.
+ * An outcome never changes once decided, and nothing is rolled back while the body is running.
  */
 final class Run {
 
-    /** The actions that are due by now, beside the next step. */
+    /** Timer-driven actions that can become due in addition to the next step. */
     enum Due {
         TELL,
         STOP_BODY,
@@ -26,9 +26,9 @@ final class Run {
     private enum At {
         BODY,
         PAUSE,
-        /** The body has left, and waits for nested operations. */
+        /** The body has exited, and nested operations are still running. */
         NESTED,
-        /** The caller has been told, and the end of its transaction says what follows. */
+        /** The caller has been notified, and the outcome of its transaction determines the next step. */
         TRANSACTION,
         UNDO,
         UNDO_PAUSE,
@@ -39,7 +39,7 @@ final class Run {
     private final OperationOptions options;
 
     long begunAt;
-    /** When the time of the body is up. */
+    /** The time at which the body times out. */
     long bodyBy = Alarm.NEVER;
 
     int attempt;
@@ -59,16 +59,16 @@ final class Run {
     private long leftAt = -1;
     private @Nullable Throwable bodyFailure;
     private @Nullable OperationOutcome outcome;
-    /** When the body or rollback that was told to stop counts as abandoned. */
+    /** The time at which a body or rollback that was asked to stop is considered abandoned. */
     private long leaveBy = Alarm.NEVER;
 
-    /** The attempt is writing its success to a journal, which then decides the outcome. */
+    /** Whether the attempt is recording its success in a journal, in which case the journal decides the outcome. */
     private boolean isCommitting;
 
     private boolean abandoned;
     private boolean isInTransaction;
     private boolean hasLease;
-    /** Why a success does not count after all; null if it does. */
+    /** The failure that invalidated an earlier success; null if there is none. */
     private @Nullable Throwable loss;
 
     private Reason reason = Reason.FAILED;
@@ -79,7 +79,9 @@ final class Run {
         this.options = turn.options;
     }
 
-    /** The turn has come. The time of a nested operation is up with that of the outer one, at the {@code latest}. */
+    /**
+     * Starts the turn. A nested operation times out no later than {@code latest}, the deadline of the outer operation.
+     */
     Step begin(long now, long latest) {
         begunAt = now;
         bodyBy = Math.min(latest, Alarm.after(now, options.timeout()));
@@ -93,7 +95,10 @@ final class Run {
         return new Step.Attempt(attempt);
     }
 
-    /** The body has left. If it was not {@code reached}, there is nothing to undo. A second call changes nothing. */
+    /**
+     * Records that the body has exited. If it was never {@code reached}, there is nothing to undo. Further calls have
+     * no effect.
+     */
     Step bodyLeft(int ofAttempt, boolean reached, @Nullable Object returned, @Nullable Throwable thrown, long now) {
         if (at != At.BODY || ofAttempt != attempt) {
             return new Step.Nothing();
@@ -131,7 +136,8 @@ final class Run {
             return conclude(Reason.OUTER_FAILED, now);
         }
         if (mayTryAgain(now)) {
-            // Operations nested in the failed attempt belong to it: the next attempt begins from where this one did.
+            // Nested operations are rolled back with the failed attempt, so that the next attempt starts from the same
+            // state.
             triesAgainAfterUndo = true;
             reason = Reason.OUTER_FAILED;
             return nextUndo(now);
@@ -152,8 +158,8 @@ final class Run {
     }
 
     /**
-     * Nothing is undone within a transaction of the caller, which may be rolled back together with the undoing. Others
-     * get the key when they can see what was written.
+     * Defers the rollback until the caller's transaction has ended, because that transaction could roll back the
+     * rollback itself. The key is released only when the changes are visible to other operations.
      */
     private Step conclude(Reason why, long now) {
         reason = why;
@@ -186,7 +192,10 @@ final class Run {
         return at == At.TRANSACTION ? conclude(reason, now) : new Step.Nothing();
     }
 
-    /** The transaction was rolled back, or the outer operation failed: a success is undone after the transaction. */
+    /**
+     * Records that the transaction was rolled back or the outer operation failed. A successful body is then undone
+     * after the transaction ends.
+     */
     void lose(Throwable why) {
         if (at == At.TRANSACTION && hasSucceeded()) {
             loss = why;
@@ -197,7 +206,7 @@ final class Run {
         return at == At.TRANSACTION;
     }
 
-    /** Whether it has succeeded, and that still counts. */
+    /** Whether the operation succeeded and the success has not been invalidated. */
     boolean hasSucceeded() {
         return outcome == OperationOutcome.SUCCEEDED && loss == null;
     }
@@ -234,7 +243,7 @@ final class Run {
         return undoing.attempt(turn, reason, cause != null ? cause : bodyFailure);
     }
 
-    /** The rollback has left. It never {@code ran} if its lease could not be acquired. */
+    /** Records that the rollback has exited. {@code ran} is false if its lease could not be acquired. */
     Step undone(@Nullable Throwable thrown, boolean ran, long now) {
         if (at != At.UNDO) {
             return new Step.Nothing();
@@ -262,7 +271,7 @@ final class Run {
         return new Step.Done();
     }
 
-    /** Leaves the outcome to the running attempt; false if it has been decided already. */
+    /** Lets the running attempt decide the outcome. Returns false if the outcome is already decided. */
     boolean beginCommit() {
         isCommitting = outcome == null;
         return isCommitting;
@@ -272,7 +281,7 @@ final class Run {
         return outcome == null && !isCommitting;
     }
 
-    /** Decides the outcome; false if it has been decided already. */
+    /** Sets the outcome. Returns false if it is already decided. */
     boolean cancel(OperationOutcome how, Throwable why, long now) {
         if (!isUndecided() || at == At.END) {
             return false;
@@ -322,7 +331,10 @@ final class Run {
         return at == At.BODY || at == At.NESTED || at == At.UNDO && undoing.isStopped;
     }
 
-    /** A nested operation has succeeded. It is undone with this operation, in reverse order of these calls. */
+    /**
+     * Adopts a successful nested operation. Adopted operations are rolled back with this one, in reverse order of
+     * adoption.
+     */
     void adopt(Run nested) {
         List<Compensation> toUndo = new ArrayList<>(nested.undoing.compensations);
         Operation<?> operation = nested.turn.operation;
@@ -336,7 +348,7 @@ final class Run {
         undoing.compensations = Turn.with(undoing.compensations, compensation);
     }
 
-    /** The executor is closed, and does not wait for the body or the rollback. */
+    /** Ends the run without waiting for the body or the rollback, because the executor is closed. */
     void giveUp(Throwable why, long now) {
         if (outcome == null) {
             outcome = OperationOutcome.CANCELLED;
@@ -350,7 +362,7 @@ final class Run {
         end(now);
     }
 
-    /** Notes that the caller is told; false if it was told before. */
+    /** Marks the caller as notified. Returns false if it was already notified. */
     boolean tell() {
         boolean first = !isTold;
         isTold = true;
@@ -361,7 +373,7 @@ final class Run {
         return at == At.BODY || at == At.PAUSE || at == At.NESTED;
     }
 
-    /** Whether a rollback runs that has not been abandoned, also one before another attempt. */
+    /** Whether a rollback is running and has not been abandoned. Includes a rollback that precedes a retry. */
     boolean isUndoing() {
         return at == At.UNDO && !abandoned;
     }

@@ -5,25 +5,28 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Whether an executor ends its operations, and whether it takes more. Guarded by its lock. */
+/**
+ * Tracks whether an executor is draining its operations and whether it accepts new ones. Guarded by the executor's
+ * lock.
+ */
 final class ShutDown {
 
-    /** How often it looks for operations whose thread has called {@link System#exit}. */
+    /** The interval between checks for operations whose thread has called {@link System#exit}. */
     private static final long CHECK_INTERVAL = Duration.ofSeconds(1).toNanos();
 
     private final Duration timeout;
     CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
     boolean isUnderWay;
-    /** Takes no more operations, for good. */
+    /** Whether new operations are permanently rejected. */
     volatile boolean refuses;
-    /** When operations that still run are cancelled. */
+    /** The time at which operations that are still running are cancelled. */
     private long due = Alarm.NEVER;
 
     ShutDown(Duration timeout) {
         this.timeout = timeout;
     }
 
-    /** Begins it unless it has begun. */
+    /** Starts the shutdown unless it is already in progress. */
     void begin(long now) {
         if (!isUnderWay) {
             isUnderWay = true;
@@ -31,19 +34,25 @@ final class ShutDown {
         }
     }
 
-    /** When the next step is needed; {@link Alarm#NEVER} if it is not under way, or has cancelled all operations. */
+    /**
+     * Returns the time of the next check, or {@link Alarm#NEVER} if no shutdown is in progress or all operations have
+     * been cancelled.
+     */
     long nextCheck(long now) {
         return due == Alarm.NEVER ? due : Math.min(due, now + CHECK_INTERVAL);
     }
 
-    /** Whether to cancel operations that still run; true only once. */
+    /** Whether running operations must now be cancelled. Returns true only once. */
     boolean isDue(long now) {
         boolean isDue = now >= due;
         due = isDue ? Alarm.NEVER : due;
         return isDue;
     }
 
-    /** The last operation is over. Returns the future to complete; later operations are not part of this. */
+    /**
+     * Called when the last operation has finished. Returns the future to complete; later operations are not part of
+     * this shutdown.
+     */
     CompletableFuture<@Nullable Void> end() {
         CompletableFuture<@Nullable Void> over = ended;
         if (!refuses) {

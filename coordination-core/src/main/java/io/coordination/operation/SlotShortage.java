@@ -4,23 +4,24 @@ import io.coordination.time.Alarm;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Notices that an operation has waited long although it needed only a slot. Reports that once. */
+/** Detects that an operation has waited a long time for nothing but a free slot. Reports this only once. */
 final class SlotShortage {
 
     static final Duration THRESHOLD = Duration.ofSeconds(1);
 
     private boolean isReported;
 
-    /** Since when there have always been operations that need only a slot. */
+    /** The start of the current period in which at least one operation has been waiting only for a slot. */
     private long since = Alarm.NEVER;
 
-    /** When the first of them has waited too long. */
+    /** The time at which the first of these operations exceeds the threshold. */
     private long due = Alarm.NEVER;
 
     /**
-     * Returns whether to report now. To be called at the end of each step.
+     * Returns whether to report the shortage now. Must be called at the end of each step.
      *
-     * @param first the next operation, which has its key and its dependencies, but no slot; null if there is none
+     * @param first the next operation, whose key is free and whose dependencies are met, but which has no slot; null if
+     *     there is none
      */
     boolean isNoticed(@Nullable Turn first, long now) {
         if (isReported) {

@@ -3,7 +3,10 @@ package io.coordination.operation;
 import io.coordination.time.Alarm;
 import java.time.Duration;
 
-/** Notices that nothing has moved for a while although operations are queued. Reported once until something moves again. */
+/**
+ * Detects that queued operations have made no progress for some time. A stall is reported only once, until progress
+ * resumes.
+ */
 final class Stall {
 
     final Duration threshold;
@@ -14,7 +17,7 @@ final class Stall {
         this.threshold = threshold;
     }
 
-    /** So many operations are queued, and there is no slot for them. */
+    /** Records the number of queued operations that have no slot. */
     void queued(int count, long now) {
         if (count == 0) {
             isWatching = false;
@@ -31,7 +34,9 @@ final class Stall {
         }
     }
 
-    /** When to report; {@link Alarm#NEVER} if that was done, or if nothing is queued. */
+    /**
+     * Returns the time at which to report a stall, or {@link Alarm#NEVER} if it has been reported or nothing is queued.
+     */
     long due() {
         return due;
     }

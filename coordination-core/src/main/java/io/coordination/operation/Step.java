@@ -1,21 +1,24 @@
 package io.coordination.operation;
 
-/** The next step of the thread that runs an operation, as its {@link Run} says. */
+/** The next step for the thread that runs an operation, as decided by its {@link Run}. */
 sealed interface Step {
 
     record Attempt(int number) implements Step {}
 
-    /** Wait. A cancellation {@code endsEarly} a pause before another attempt, but not one before another rollback. */
+    /**
+     * Wait until the given time. A cancellation ends the pause before a retry of the body ({@code endsEarly}), but not
+     * the pause before a retry of a rollback.
+     */
     record Pause(long until, boolean endsEarly) implements Step {}
 
-    /** Run the rollback of an operation: of the one that runs, or of one that was nested in it. */
+    /** Run the rollback of the current operation or of one of its nested operations. */
     record Undo(Turn undoes, RollbackContext context) implements Step {}
 
     record AwaitNested() implements Step {}
 
-    /** All is done: the turn passes on. */
+    /** The operation has finished: release the turn. */
     record Done() implements Step {}
 
-    /** Another thread goes on, or the end of a transaction does. */
+    /** Do nothing: the operation is continued by another thread or when a transaction ends. */
     record Nothing() implements Step {}
 }

@@ -13,7 +13,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The lock of an executor. Steps of the {@link Lifecycle} run under it, one at a time, and their effects after it. */
+/**
+ * The lock of an executor. {@link Lifecycle} steps run under the lock, one at a time, and their effects run after it is
+ * released.
+ */
 final class StepLock {
 
     @FunctionalInterface
@@ -29,7 +32,10 @@ final class StepLock {
     final AfterStep.Targets targets;
 
     final ReentrantLock lock = new ReentrantLock();
-    /** Signalled when an operation has ended or its caller was told, or a place or a key may be free. */
+    /**
+     * Signaled when an operation has finished, a caller has been notified, or queue capacity or a key may have become
+     * available.
+     */
     private final Condition moved = lock.newCondition();
 
     private int waiting;
@@ -57,9 +63,10 @@ final class StepLock {
         return result;
     }
 
-    /** A step after which the caller has to run {@code after}. */
+    /** Runs a step. The caller must run {@code after} afterwards. */
     <R extends @Nullable Object> R step(Action<R> action, AfterStep after) {
-        // Steps are shorter than it takes to park a thread, least of all the one that has the only turn.
+        // Spin first: a step is shorter than parking a thread, which is especially costly if that thread holds the only
+        // turn.
         if (!BriefSpin.until(lock::tryLock)) {
             lock.lock();
         }
@@ -76,7 +83,7 @@ final class StepLock {
         }
     }
 
-    /** Reads or writes something under the lock that has no consequences. */
+    /** Runs a read or write under the lock, without the processing that follows a step. */
     <R extends @Nullable Object> R locked(Supplier<R> action) {
         lock.lock();
         try {
@@ -92,7 +99,10 @@ final class StepLock {
         }
     }
 
-    /** Waits for a move. Under this lock, which is free meanwhile. Returns the time that is left. */
+    /**
+     * Waits for a progress signal and returns the remaining time. The caller must hold the lock, which is released
+     * during the wait.
+     */
     @SuppressWarnings("WaitNotInLoop") // callers loop
     long awaitMove(long nanos) throws InterruptedException {
         waiting++;
@@ -103,7 +113,7 @@ final class StepLock {
         }
     }
 
-    /** Waits until the turn of an operation has come, or never will. */
+    /** Waits until the operation gets its turn or ends without one. */
     void awaitTurn(OperationCall<?> call) throws InterruptedException {
         lock.lock();
         try {
@@ -118,7 +128,10 @@ final class StepLock {
         }
     }
 
-    /** Waits for a condition that is checked under this lock. An interrupt ends the wait, and is kept for later. */
+    /**
+     * Waits for a condition that is evaluated under the lock. An interrupt ends the wait, and the interrupt status is
+     * restored.
+     */
     void awaitAtMost(long nanos, BooleanSupplier done) {
         lock.lock();
         try {
@@ -133,7 +146,7 @@ final class StepLock {
         }
     }
 
-    /** Waits for a condition that is checked under this lock. An interrupt is kept for later. */
+    /** Waits for a condition that is evaluated under the lock. The interrupt status is preserved. */
     void awaitUninterruptibly(BooleanSupplier done) {
         lock.lock();
         waiting++;

@@ -16,10 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Submits operations: waits for a place in the queue, joins operations of the same id, or says why one is refused.
+ * Submits operations: waits for queue capacity, joins operations with the same id, and explains rejections.
  *
- * @param waitForRoom zero if a full queue refuses at once
- * @param numbers for the ids of operations that have none
+ * @param waitForRoom how long to wait for queue capacity; zero if a full queue rejects immediately
+ * @param numbers the sequence for generating the ids of operations that have none
  */
 record Submission(
         OperationCall.Owner owner,
@@ -55,12 +55,15 @@ record Submission(
         try {
             return surroundings.of(id, operation);
         } catch (RuntimeException | Error failed) {
-            log.error("The operation {} has no surrounding, as creating it failed", id, failed);
+            log.error("Failed to capture the context for operation {}; it runs without one", id, failed);
             return Surrounding.NONE;
         }
     }
 
-    /** Returns the handles: of these operations, or of those that they join. All are queued, or none. */
+    /**
+     * Queues either all of the given operations or none. Returns their handles, or the handles of the operations that
+     * they join.
+     */
     List<OperationHandle<?>> enter(List<OperationCall<?>> calls) {
         OperationCall<?> within = threads.current();
         List<OperationHandle<?>> handles = new ArrayList<>(calls);
@@ -71,7 +74,10 @@ record Submission(
         return handles;
     }
 
-    /** The operation with the same id that this one joins; null if there is none. Under the lock of the executor. */
+    /**
+     * Returns the operation with the same id that the call joins, or null if there is none. The caller must hold the
+     * executor's lock.
+     */
     @Nullable
     OperationCall<?> joined(OperationCall<?> call) {
         boolean joins = call.options.whenDuplicate() == WhenDuplicate.JOIN && !steps.shutDown.refuses;
@@ -86,7 +92,7 @@ record Submission(
             AfterStep after) {
         long left = waitForRoom.toNanos();
         while (true) {
-            // Checked each time: an operation to join may have been submitted during the wait.
+            // Check on every iteration: an operation to join may have been submitted during the wait.
             List<OperationCall<?>> added = new ArrayList<>(calls.size());
             for (int i = 0; i < calls.size(); i++) {
                 OperationCall<?> joined = joined(calls.get(i));
@@ -102,7 +108,8 @@ record Submission(
                     && refused.reason() == Reason.QUEUE_FULL;
             if (!waits) {
                 if (left < waitForRoom.toNanos()) {
-                    // The step began before the wait. An operation that begins now has waited until now.
+                    // The step's timestamp predates the wait. Use the current time, so that an operation that starts
+                    // now reports its full waiting time.
                     steps.lifecycle.endStep(steps.time.now(), after);
                 }
                 return admission;
@@ -136,8 +143,8 @@ record Submission(
                 call.id,
                 refused.reason(),
                 refused.path(),
-                "The operation " + call + " was refused: " + inWords(refused));
-        log.debug("{} was refused: {}", call, exception.getMessage());
+                "The operation " + call + " was rejected: " + inWords(refused));
+        log.debug("{} was rejected: {}", call, exception.getMessage());
         steps.observers.add(observer -> observer.rejected(call.name(), exception));
         steps.observers.tell();
         return exception;
@@ -148,26 +155,21 @@ record Submission(
         String executor = rules.executor();
         return switch (refused.reason()) {
             case QUEUE_FULL ->
-                "the queue of " + executor + " is full: " + size(rules)
-                        + ". Submit it again later, enlarge the queue, or set when-full to wait.";
+                "the queue of " + executor + " is full: " + size(rules) + ". Submit it again later, increase the queue capacity, or set when-full to wait.";
             case DUPLICATE ->
                 refused.turn().options.whenDuplicate() == WhenDuplicate.JOIN
-                        ? "an operation of this id is running with other arguments. Use another id."
-                        : "an operation of this id is not over yet. Use another id, or say with whenDuplicate"
-                                + " that this one joins or replaces that one.";
+                        ? "an operation with the same id is running with different arguments." + " Use a different id."
+                        : "an operation with the same id has not finished yet." + " Use a different id, or set whenDuplicate to join or replace the existing" + " operation.";
             case CYCLE -> "it would depend on itself: " + DependencyOrder.inWords(refused.path()) + ".";
             case UNKNOWN_DEPENDENCY ->
-                "it depends on " + refused.path().get(1)
-                        + ", which is not known. Give that one before, or together with this one by submitAll; ids of"
-                        + " operations that are over are forgotten after a while.";
+                "it depends on " + refused.path().get(1) + ", which is unknown. Submit the dependency first, or submit both together with" + " submitAll; ids of finished operations are retained only for a limited time.";
             case SHUT_DOWN -> executor + " is shutting down.";
-            case EVICTED -> "it made room for a more urgent one.";
+            case EVICTED -> "it was evicted by an operation with a higher priority.";
         };
     }
 
     private static String size(TurnRules rules) {
         int reserved = rules.reservedForCritical();
-        return "it takes " + rules.capacity() + " operations"
-                + (reserved == 0 ? "" : ", the last " + reserved + " of them only if they are critical");
+        return "it holds " + rules.capacity() + " operations" + (reserved == 0 ? "" : ", with " + reserved + " of its places reserved for critical operations");
     }
 }

@@ -11,14 +11,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One operation in the state machines: its place in the queue, what it waits for, what it holds. Read and
- * written under the lock of the executor.
+ * The state of one operation in the state machines: its queue position, what it waits for and what it holds. Guarded by
+ * the executor's lock.
  */
 class Turn {
 
     enum State {
         WAITING,
-        /** Waits for a slot, or for its key. */
+        /** Waiting for a slot or for its key. */
         QUEUED,
         /** Has a slot, or runs in the turn of another operation. */
         TAKEN,
@@ -30,77 +30,84 @@ class Turn {
     final Operation<?> operation;
     final OperationOptions options;
     final String id;
-    /** The key to take; null if it needs none, or if the thread of its caller has it. */
+    /** The key to acquire; null if none is needed or the caller's thread already holds it. */
     final @Nullable String key;
-    /** Only the thread that submitted it can run it. */
+    /** Whether the operation must run on the thread that submitted it. */
     final boolean boundToThread;
 
     final Surrounding surrounding;
     final long submittedAt;
     final long expiresAt;
 
-    /** Its own priority, or that of a more urgent operation that depends on it. */
+    /** The operation's own priority, or the higher priority of an operation that depends on it. */
     Priority priority;
 
-    /** Whether others can know the id, and so depend on it later. */
+    /** Whether the id has been exposed, so that other operations may depend on it later. */
     volatile boolean isIdKnown;
 
     State state = State.WAITING;
     long sequence;
     int missing;
-    /** Operations that have to end first, ended ones included. */
+    /** The operations that must finish first, including those that already have. */
     List<Turn> prerequisites = List.of();
     /** Operations that wait for this one. */
     List<Edge> dependents = List.of();
 
     int deadDependents;
-    /** Its caller was told that it failed: dependents that need its success do not wait for its end. */
+    /**
+     * Whether a failure was reported to the caller. Dependents that require success then do not wait for the operation
+     * to finish.
+     */
     boolean failed;
 
-    /** Null until its turn comes. */
+    /** Null until the turn starts. */
     @Nullable
     Run run;
-    /** The first step of its thread when the turn has come; null once that has begun. */
+    /** The first step for the executing thread once the turn is granted; null after that step has started. */
     @Nullable
     Step next;
-    /** Null until it is over. */
+    /** Null until the operation has finished. */
     @Nullable
     OperationReport report;
 
-    /** The turn in whose slot this one runs: itself, unless it is nested or was lent a turn. */
+    /**
+     * The turn whose slot this operation uses: this turn, unless the operation is nested or runs in a borrowed turn.
+     */
     Turn root = this;
-    /** The operation in which it is nested; null if it has its own turn, or was lent one. */
+    /** The enclosing operation; null if this one has its own turn or a borrowed one. */
     @Nullable
     Turn outer;
-    /** The operation that has lent it its turn, and waits for it; null if none has. */
+    /** The operation that lent its turn to this one and is waiting for it; null if there is none. */
     @Nullable
     Turn lender;
 
     List<Turn> nested = List.of();
-    /** A rollback of the outer operation has started it: the cancellation of the outer body does not concern it. */
+    /**
+     * Whether a rollback of the outer operation started this one. If so, cancelling the outer body does not affect it.
+     */
     boolean isForRollback;
 
-    /** Its body undoes an operation of another process. */
+    /** Whether the body rolls back an operation of another process. */
     boolean isRollback;
-    /** The waits that block its thread. */
+    /** The waits that block the operation's thread. */
     List<Wait> waits = List.of();
 
-    /** The thread in whose transaction it takes part; null if in none. */
+    /** The thread whose transaction the operation participates in; null if there is none. */
     @Nullable
     Caller caller;
-    /** Its body has left, and that transaction has not ended. */
+    /** Whether the body has exited while that transaction is still open. */
     boolean awaitsTransaction;
 
-    /** Whether its root got the key because of it. */
+    /** Whether the root acquired the key on behalf of this operation. */
     boolean tookKey;
 
     boolean hasSlot;
     boolean slotOfCritical;
     /** For a root: the keys that it holds. */
     List<String> keys = List.of();
-    /** For a root: the others that run in its turn and have a key. */
+    /** For a root: the other operations that run in its turn and have a key. */
     private List<Turn> keyed = List.of();
-    /** Nested operations that succeeded, and have an id on which others may depend. */
+    /** Successful nested operations with an id that other operations may depend on. */
     @Nullable
     Set<Turn> adopted;
 
@@ -128,7 +135,7 @@ class Turn {
         return state == State.WAITING || state == State.QUEUED;
     }
 
-    /** Whether it takes the place of an operation with the same id that has not begun. */
+    /** Whether this operation replaces an operation with the same id that has not started. */
     boolean replaces() {
         return options.whenDuplicate() == WhenDuplicate.REPLACE;
     }
@@ -137,7 +144,7 @@ class Turn {
         return Objects.requireNonNull(run);
     }
 
-    /** The outermost operation in which it is nested: with that one it succeeds or is undone. */
+    /** Returns the outermost enclosing operation, with which this one succeeds or is rolled back. */
     Turn top() {
         Turn turn = this;
         while (turn.outer != null) {
@@ -146,7 +153,7 @@ class Turn {
         return turn;
     }
 
-    /** Whether it is a part of undoing something, at whatever depth. */
+    /** Whether this operation is part of a rollback, at any nesting depth. */
     boolean isWithinRollback() {
         return isForRollback || outer != null && outer.isWithinRollback();
     }
@@ -172,7 +179,10 @@ class Turn {
         return taken;
     }
 
-    /** No longer waits for its dependencies. Dead edges stay until they are half of a list, so that removing one is cheap. */
+    /**
+     * Stops waiting for dependencies. To keep removal cheap, dead edges are purged only when they exceed half of a
+     * list.
+     */
     void waitForNothing() {
         for (Turn other : prerequisites) {
             List<Edge> edges = other.dependents;
@@ -192,7 +202,7 @@ class Turn {
         waits = without(waits, wait);
     }
 
-    /** Begins to run in the turn of another operation, or in its own. */
+    /** Starts running in the given turn, which is either this one or another operation's. */
     void enter(Turn other) {
         root = other;
         if (key != null && other != this) {
@@ -205,8 +215,9 @@ class Turn {
     }
 
     /**
-     * An operation that runs with the key in the same turn, and does not wait for this one; null if there is none. The
-     * turn has the key for all operations that run in it, but two of one key never run at the same time.
+     * Returns an operation that runs with the given key in the same turn and is not waiting for this one, or null if
+     * there is none. The turn holds the key for all operations that run in it, but two operations with the same key
+     * never run concurrently.
      */
     @Nullable
     Turn besideWith(String wanted) {
@@ -218,12 +229,15 @@ class Turn {
         return null;
     }
 
-    /** Whether it only waits for a transaction of the thread that is blocked: operations that run there have its key. */
+    /**
+     * Whether this operation only waits for a transaction of the blocked thread. Operations that run on that thread
+     * share its key.
+     */
     boolean isInHandsOf(Turn blocked) {
         return awaitsTransaction && caller != null && caller.awaits == blocked;
     }
 
-    /** Whether it runs within that operation, or in the turn that that one has lent: at whatever depth. */
+    /** Whether this operation runs within the given one or in a turn borrowed from it, at any nesting depth. */
     private boolean isWithin(Turn other) {
         Turn at = this;
         while (at != null && at != other) {
@@ -239,7 +253,7 @@ class Turn {
         adopted.add(success);
     }
 
-    /** The list with one more element; a new list if there was none, as most operations have none. */
+    /** Adds an element and returns the list. The list is allocated lazily, because most operations never need one. */
     static <E> List<E> with(@Nullable List<E> list, E added) {
         List<E> some = list == null || list.isEmpty() ? new ArrayList<>(2) : list;
         some.add(added);

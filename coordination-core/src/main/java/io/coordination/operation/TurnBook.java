@@ -12,7 +12,9 @@ import java.util.Queue;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** All operations that are not over: by id, by place in the queue, by time limit; and the ids of those that are over. */
+/**
+ * Indexes all unfinished operations by id, queue position and expiry time, and retains the ids of finished operations.
+ */
 final class TurnBook {
 
     private static final Comparator<Turn> BY_EXPIRY =
@@ -27,12 +29,12 @@ final class TurnBook {
     final TurnRules rules;
     final TurnQueue queue;
     final EndedIds ended;
-    /** Operations whose turn never comes because of the current step. {@link Lifecycle#endStep} settles them. */
+    /** Operations that the current step ended before they got a turn. {@link Lifecycle#endStep} settles them. */
     final Queue<Dropped> dropped = new ArrayDeque<>();
 
     final Map<String, Turn> active = new HashMap<>();
     private final TreeSet<Turn> expiring = new TreeSet<>(BY_EXPIRY);
-    /** Queued operations, the first to be evicted first. */
+    /** Queued operations in eviction order. */
     final TreeSet<Turn> evictable = new TreeSet<>(BY_EVICTION);
 
     private long sequence;
@@ -45,7 +47,7 @@ final class TurnBook {
         this.ended = new EndedIds(rules.remembered(), rules.rememberNanos());
     }
 
-    /** The operation with this id that is not over; null if there is none. */
+    /** Returns the unfinished operation with the given id, or null if there is none. */
     @Nullable
     Turn find(String id) {
         return active.get(id);
@@ -78,14 +80,14 @@ final class TurnBook {
         }
     }
 
-    /** Others may depend on an operation that is over, if its id is known. */
+    /** Retains the outcome of a finished operation if its id was exposed, because later operations may depend on it. */
     void remember(Turn turn, Ending how) {
         if (turn.isIdKnown) {
             ended.add(turn.id, how.outcome(), how.at());
         }
     }
 
-    /** All dependencies have ended. */
+    /** Queues an operation whose dependencies have all finished. */
     void enqueue(Turn turn) {
         if (turn.state == Turn.State.WAITING) {
             waiting--;
@@ -106,7 +108,7 @@ final class TurnBook {
         }
     }
 
-    /** The turn of an operation never comes. */
+    /** Removes an operation that will never get its turn. */
     void drop(Turn turn, Ending how) {
         if (turn.state == Turn.State.QUEUED) {
             dequeue(turn);
@@ -121,7 +123,7 @@ final class TurnBook {
         dropped.add(new Dropped(turn, how));
     }
 
-    /** Raises the priority of an operation, and of its dependencies, to that of one that waits for it. */
+    /** Raises the priority of an operation and its dependencies to that of a dependent operation. */
     void lift(Turn turn, Priority to) {
         Deque<Turn> left = new ArrayDeque<>();
         left.add(turn);
@@ -141,7 +143,7 @@ final class TurnBook {
         }
     }
 
-    /** The next operation whose time in the queue is up; null if there is none. The caller has to end it. */
+    /** Returns the next operation that has timed out in the queue, or null if there is none. The caller must end it. */
     @Nullable
     Turn nextExpired(long now) {
         return expiring.isEmpty() || expiring.first().expiresAt > now ? null : expiring.first();
@@ -151,7 +153,7 @@ final class TurnBook {
         return expiring.isEmpty() ? Alarm.NEVER : expiring.first().expiresAt;
     }
 
-    /** Operations that have not begun, in the order in which they would run; those that wait for dependencies last. */
+    /** Returns the operations that have not started, in execution order, with those that wait for dependencies last. */
     List<Turn> unbegun() {
         List<Turn> all = new ArrayList<>(waiting + queued);
         for (Turn turn : active.values()) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The executor: gives threads and time to the {@link Lifecycle} of its operations. */
+/** The executor implementation. Supplies threads and time to the {@link Lifecycle} of its operations. */
 final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
@@ -108,12 +108,15 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         return handle;
     }
 
-    @SuppressWarnings("unchecked") // the id says that a joined operation is the same, with the same result
+    @SuppressWarnings("unchecked") // a joined operation has the same id, and therefore the same result type
     private <T extends @Nullable Object> OperationHandle<T> enter(OperationCall<T> call) {
         return (OperationHandle<T>) submission.enter(List.of(call)).get(0);
     }
 
-    /** Other threads may wait for the transactions of this one. If the turn has to wait for them, it can never come. */
+    /**
+     * Fails the call if it depends on threads that are waiting for this thread's transactions, because it could never
+     * get its turn.
+     */
     private void refuseDeadlock(OperationCall<?> call) {
         Optional<OperationDeadlockException> deadlock = steps.step((now, after) -> {
             List<String> path = call.hasNotBegun() ? lifecycle.turns.deadlockBefore(call) : null;
@@ -133,8 +136,8 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         try {
             steps.awaitTurn(call);
         } catch (InterruptedException interrupted) {
-            call.cancel("the thread that was to run it was interrupted");
-            // Its turn may have come meanwhile. Then it passes on, and the body does not run.
+            call.cancel("the calling thread was interrupted");
+            // The turn may have been granted in the meantime. If so, this releases it without running the body.
             runner.runHere(call);
             throw interrupted;
         }
@@ -179,7 +182,9 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         return locked(() -> OperationReports.counts(lifecycle.turns, running()));
     }
 
-    /** Without operations that only wait for a transaction. Under the lock. */
+    /**
+     * Returns the running operations, excluding those that only wait for a transaction. The caller must hold the lock.
+     */
     private List<Turn> running() {
         return lifecycle.begun().stream()
                 .filter(turn -> !turn.begun().awaitsTransaction())
@@ -211,11 +216,11 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
 
     private CompletableFuture<@Nullable Void> finish(Moment now, AfterStep after) {
         if (!shutDown.isUnderWay) {
-            log.debug("{} shuts down", name);
+            log.debug("{} is shutting down", name);
         }
         shutDown.begin(now.nanos());
         if (!runsQueuedAtShutDown) {
-            lifecycle.cancelQueued("the executor " + name + " shuts down", true, now, after);
+            lifecycle.cancelQueued("the executor " + name + " is shutting down", true, now, after);
         }
         giveUpExiting(now, after);
         after.wakeAt(shutDown.nextCheck(now.nanos()));
@@ -227,7 +232,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     private void giveUpExiting(Moment now, AfterStep after) {
         for (Turn turn : lifecycle.begun()) {
             if (((OperationCall<?>) turn).isExiting()) {
-                log.info("The thread of the operation {} has called System.exit. The operation is not undone.", turn);
+                log.info("The thread of operation {} called System.exit. The operation will not be rolled back.", turn);
                 lifecycle.giveUp(turn, now, after);
             }
         }
@@ -243,7 +248,8 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
             steps.moved();
             return name;
         });
-        // Bodies that heed an interrupt leave, and are undone. An operation that closes the executor is not waited for.
+        // Give interrupted bodies time to exit and roll back. Do not wait for an operation that is closing the executor
+        // itself.
         OperationCall<?> closing = threads.current();
         steps.awaitAtMost(
                 defaultOptions.cancelGrace().toNanos(),
@@ -260,7 +266,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
 
     private void giveUp(OperationCall<?> call, Moment now, AfterStep after) {
         log.warn(
-                "The operation {} ({}) is still inside on {} when {} is closed. What it does from now on is not undone.",
+                "The operation {} ({}) is still running on {} while {} is being closed." + " Any further work that it does will not be rolled back.",
                 call.id,
                 call.name(),
                 call.thread,
@@ -268,7 +274,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         lifecycle.giveUp(call, now, after);
     }
 
-    /** On the thread of the timer. Returns when something is due next. */
+    /** Called on the timer thread. Returns the time at which the next action is due. */
     private long ring() {
         AfterStep after = new AfterStep(steps.targets, true);
         long next = steps.step(this::tick, after);
@@ -282,7 +288,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
             giveUpExiting(now, after);
         }
         if (shutDown.isDue(now.nanos())) {
-            lifecycle.cancelAll("the time for shutting down " + name + " is up", now, after);
+            lifecycle.cancelAll("the shutdown timeout of " + name + " has expired", now, after);
         }
         long next = Math.min(lifecycle.tick(now, after), shutDown.nextCheck(now.nanos()));
         for (Turn turn : lifecycle.begun()) {

@@ -7,12 +7,16 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a thread wait within a turn. The thread lends the turn to the operation for which it waits, or to one that
- * has to come before that, and to no other. It waits if these run already, and fails if it would wait for itself.
+ * Lets a thread wait within a turn. The thread lends its turn only to the operation that it waits for, or to an
+ * operation that must run before that one. It blocks if those are already running, and fails if it would wait for
+ * itself.
  */
 record TurnLending(StepLock steps, CallingThreads threads, CallRunner runner) {
 
-    /** See {@link OperationCall.Owner#await}. An operation that has the turn is not cut short when the time is up. */
+    /**
+     * See {@link OperationCall.Owner#await}. An operation that has borrowed the turn is not stopped when the wait times
+     * out.
+     */
     boolean await(OperationCall<?> target, End end, long nanos) throws InterruptedException {
         OperationCall<?> self = threads.waitsWithin(target);
         if (self == null) {
@@ -29,7 +33,10 @@ record TurnLending(StepLock steps, CallingThreads threads, CallRunner runner) {
         return true;
     }
 
-    /** Lends the turn once, or waits for one move, unless that is {@code done}. Checked under the lock of the executor. */
+    /**
+     * Lends the turn once or waits for one progress signal, unless {@code done} is true. The condition is evaluated
+     * under the executor's lock.
+     */
     void awaitOnce(OperationCall<?> self, Wait wait, BooleanSupplier done, long nanos) throws InterruptedException {
         AfterStep after = new AfterStep(steps.targets, false);
         OperationCall<?> lent = lendOrWait(self, wait, done, nanos, after);
@@ -37,8 +44,8 @@ record TurnLending(StepLock steps, CallingThreads threads, CallRunner runner) {
             return;
         }
         after.run();
-        // An interrupt of the lender must not reach the operation that has its turn. Another thread than that of the
-        // body may lend the turn as well: it is not interrupted on behalf of the body.
+        // An interrupt aimed at the lender must not reach the borrowing operation. Only the body's own thread needs
+        // shielding: other threads may also lend the turn, but they are never interrupted on behalf of the body.
         InterruptibleThread body = Objects.requireNonNull(self.interruptible);
         boolean shields = body.isCallingThread();
         if (shields) {
@@ -48,7 +55,7 @@ record TurnLending(StepLock steps, CallingThreads threads, CallRunner runner) {
             if (!lent.boundToThread) {
                 runner.runHere(lent);
             }
-            // The lender goes on when it has its turn back. An operation that ran here may have joined a transaction of
+            // The lender resumes when its turn is returned. An operation that ran here may have joined a transaction of
             // this thread, which ends later.
             steps.awaitUninterruptibly(() ->
                     lent.report != null || !lent.boundToThread && lent.begun().awaitsTransaction());
@@ -67,7 +74,7 @@ record TurnLending(StepLock steps, CallingThreads threads, CallRunner runner) {
         });
     }
 
-    /** Returns the operation that has the turn now; null if the thread has waited instead. */
+    /** Returns the operation that borrowed the turn, or null if the thread waited instead. */
     private @Nullable OperationCall<?> lendOrWait(
             OperationCall<?> self, Wait wait, BooleanSupplier done, long nanos, AfterStep after)
             throws InterruptedException {

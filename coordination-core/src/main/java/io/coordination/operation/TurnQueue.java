@@ -9,14 +9,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Operations that need only a slot, in order. Operations of one key have a queue of their own. Only the first of it
- * is a candidate, and only while the key is free. So a taken key does not hold up operations without it.
+ * The ordered queue of operations that need only a slot. Each key has its own queue, whose head is a candidate only
+ * while the key is free. A held key therefore does not delay operations that do not need it.
  */
 final class TurnQueue {
 
     private static final class KeyQueue {
         final TreeSet<Turn> queued;
-        /** Turns that run and need this key as well. They come before queued operations, which have no slot yet. */
+        /**
+         * Running turns that also need this key. They take precedence over queued operations, which have no slot yet.
+         */
         final Deque<Turn> wanted = new ArrayDeque<>(0);
 
         @Nullable
@@ -94,7 +96,7 @@ final class TurnQueue {
         root.keys = Turn.with(root.keys, key);
     }
 
-    /** Gives the key back: to a running turn that wants it, else to the first operation in the queue. */
+    /** Releases the key to a running turn that is waiting for it, or otherwise to the first queued operation. */
     void giveBack(String key, Turn root) {
         KeyQueue ofKey = byKey.get(key);
         if (ofKey == null || ofKey.holder != root) {
@@ -111,7 +113,7 @@ final class TurnQueue {
         }
     }
 
-    /** Skips turns that are over: two threads of one turn may have wanted the key. */
+    /** Skips finished turns, because two threads of the same turn may have requested the key. */
     private static @Nullable Turn nextThatWants(KeyQueue ofKey) {
         Turn next = ofKey.wanted.poll();
         while (next != null && next.state == Turn.State.OVER) {
@@ -120,12 +122,12 @@ final class TurnQueue {
         return next;
     }
 
-    /** A running turn is given the key when it is free. */
+    /** Registers a running turn to receive the key when it becomes free. */
     void want(String key, Turn root) {
         queueOf(key).wanted.add(root);
     }
 
-    /** A running turn wants the key no more. It gives the key back if it has got it meanwhile. */
+    /** Withdraws a running turn's request for the key, and releases the key if it has been granted in the meantime. */
     void wantNoMore(String key, Turn root) {
         KeyQueue ofKey = byKey.get(key);
         if (ofKey != null && !ofKey.wanted.remove(root)) {

@@ -3,14 +3,14 @@ package io.coordination.operation;
 /**
  * The configuration of {@link Turns}.
  *
- * @param executor its name, for messages
- * @param concurrency how many operations run at a time
- * @param capacity how many operations may wait for a turn, or for others
- * @param reservedForCritical how many of these places only critical operations get
- * @param evicts whether a more urgent operation takes the place of a less urgent one in a full queue
- * @param agingNanos the waiting time that a level of priority is worth; 0 if priorities are strict
- * @param remembered how many ids of operations that are over stay known
- * @param rememberNanos for how long
+ * @param executor the name of the executor, used in messages
+ * @param concurrency the maximum number of concurrently running operations
+ * @param capacity the maximum number of operations waiting for a turn or for dependencies
+ * @param reservedForCritical the part of the capacity that is reserved for critical operations
+ * @param evicts whether a higher-priority operation evicts a lower-priority one from a full queue
+ * @param agingNanos the waiting time that is equivalent to one priority level; 0 if priorities are strict
+ * @param remembered the maximum number of retained ids of finished operations
+ * @param rememberNanos how long those ids are retained
  */
 record TurnRules(
         String executor,
@@ -22,12 +22,15 @@ record TurnRules(
         int remembered,
         long rememberNanos) {
 
-    /** How many operations that are not critical may run at a time. */
+    /** Returns the maximum number of non-critical operations that may run concurrently. */
     int slotsForAll() {
         return concurrency > 1 ? concurrency - 1 : 1;
     }
 
-    /** The order of the queue. The rank of an operation never changes while it waits, and no comparison reads a clock. */
+    /**
+     * Defines the queue order. The rank of an operation never changes while it waits, and the comparison never reads a
+     * clock.
+     */
     int compare(Turn one, Turn other) {
         int byBand = Integer.compare(band(one.priority), band(other.priority));
         int byRank = byBand != 0 ? byBand : Long.compare(rank(one), rank(other));

@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which operation is next. A pure state machine: time comes in. */
+/** Decides which operation runs next. A pure state machine: the current time is passed in. */
 final class Turns {
 
     final TurnBook book;
@@ -36,9 +36,9 @@ final class Turns {
         space = new QueueSpace(book, dependents);
     }
 
-    /** Gives each of these operations a place in the queue, or none of them. */
+    /** Admits either all of the given operations to the queue or none. */
     Admission admit(List<? extends Turn> turns, @Nullable Turn within, long now) {
-        // Most operations come alone, and need no map of the others.
+        // Most operations are submitted individually and need no batch map.
         boolean isBatch = turns.size() > 1;
         Map<String, Turn> batch = isBatch ? new LinkedHashMap<>() : Map.of();
         for (Turn turn : turns) {
@@ -74,7 +74,7 @@ final class Turns {
         return other != null && !(turn.replaces() && other.hasNotBegun());
     }
 
-    /** Why an operation cannot wait for its dependencies; null if it can. */
+    /** Returns the rejection if the operation cannot wait for its dependencies, otherwise null. */
     @Nullable
     Refused objectionToDependencies(Turn turn, Map<String, Turn> batch, @Nullable Turn within, long now) {
         for (Dependency dependency : turn.operation.dependencies()) {
@@ -94,7 +94,7 @@ final class Turns {
         return null;
     }
 
-    /** Whether it begins at once, and needs no place in the queue. */
+    /** Whether the operation can start immediately and therefore needs no queue capacity. */
     private boolean canBegin(Turn turn) {
         Turn next = queue.first();
         return turn.operation.dependencies().isEmpty()
@@ -113,7 +113,7 @@ final class Turns {
     }
 
     static Ending replaced(Turn turn, long now) {
-        Throwable why = new OperationCancelledException(turn, "another one of the same id took its place");
+        Throwable why = new OperationCancelledException(turn, "it was replaced by another operation with the same id");
         return new Ending(OperationOutcome.CANCELLED, why, now);
     }
 
@@ -139,7 +139,10 @@ final class Turns {
         return dependency.requirement() == Dependency.Requirement.SUCCEEDED;
     }
 
-    /** Null unless the operation needs the success of this dependency, which has failed or is forgotten. */
+    /**
+     * Returns null unless the operation requires this dependency to succeed and the dependency has failed or is no
+     * longer retained.
+     */
     private @Nullable Skipped skippedBy(Dependency dependency, Turn turn, long now) {
         Turn other = book.find(dependency.id());
         OperationOutcome outcome = other == null ? book.ended.outcome(dependency.id(), now) : null;
@@ -151,7 +154,10 @@ final class Turns {
         return new Skipped(turn, null, dependency.id(), how);
     }
 
-    /** Gives a slot to the next operation; null if there is no slot for it, or none is ready. */
+    /**
+     * Grants a slot to the next operation and returns it. Returns null if no operation is ready or no slot is available
+     * for it.
+     */
     @Nullable
     Turn grantNext() {
         Turn next = queue.first();
@@ -170,7 +176,7 @@ final class Turns {
         return slots < rules.concurrency() && (turn.priority == Priority.CRITICAL || slotsOfAll < rules.slotsForAll());
     }
 
-    /** A queued operation begins in the turn in which {@code lender} runs, which waits for it. */
+    /** Starts a queued operation in the turn of {@code lender}, which waits for it. */
     void lend(Turn turn, Turn lender) {
         turn.lender = lender;
         begin(turn, lender.root);
@@ -187,7 +193,7 @@ final class Turns {
         }
     }
 
-    /** Begins a nested operation. Its dependencies have ended, and the root has its key. */
+    /** Starts a nested operation. Its dependencies have finished, and the root holds its key. */
     void beginWithin(Turn turn, Turn outer) {
         book.beginsNested(turn);
         turn.state = Turn.State.TAKEN;
@@ -195,7 +201,7 @@ final class Turns {
         turn.enter(outer.root);
     }
 
-    /** Why an operation may not be nested in another one; null if it may. */
+    /** Returns the rejection if the operation must not be nested in {@code outer}, otherwise null. */
     @Nullable
     Refused objectionWithin(Turn turn, Turn outer, long now) {
         return book.find(turn.id) != null
@@ -203,7 +209,7 @@ final class Turns {
                 : objectionToDependencies(turn, Map.of(), outer, now);
     }
 
-    /** A dependency that has to end before a nested operation can begin; null if there is none. */
+    /** Returns a dependency that must finish before a nested operation can start, or null if there is none. */
     @Nullable
     Turn unmet(Turn turn, Turn outer) {
         for (Dependency dependency : turn.operation.dependencies()) {
@@ -215,7 +221,7 @@ final class Turns {
         return null;
     }
 
-    /** Why a nested operation is skipped; null if it is not. Its dependencies have ended. */
+    /** Returns the reason for skipping a nested operation whose dependencies have finished, or null if it can run. */
     @Nullable
     Skipped skippedWithin(Turn turn, long now) {
         for (Dependency dependency : turn.operation.dependencies()) {
@@ -227,13 +233,16 @@ final class Turns {
         return null;
     }
 
-    /** A success within the same outermost operation counts there: it is undone together with all that builds on it. */
+    /**
+     * A success is visible within the same outermost operation, because it is rolled back together with all operations
+     * that depend on it.
+     */
     private static boolean hasSucceededWith(Turn outer, Turn other) {
         Turn top = outer.top();
         return top.adopted != null && top.adopted.contains(other);
     }
 
-    /** Takes a key for a nested operation. Returns what has to happen before; null if it has the key. */
+    /** Acquires a key for a nested operation. Returns null on success, or otherwise the event to wait for first. */
     @Nullable
     Wait takeKey(String key, Turn outer) {
         Turn holder = queue.holder(key);
@@ -248,12 +257,14 @@ final class Turns {
         return beside == null ? null : new Wait.OnTurn(beside);
     }
 
-    /** Returns the way in which an operation can end a wait. */
+    /** Determines how the blocked operation can resolve the given wait. */
     Unblocking unblock(Turn blocked, Wait wait) {
         return new WaitGraph(queue, blocked).search(wait);
     }
 
-    /** The path of a deadlock because of which a turn can never come; null if it can. */
+    /**
+     * Returns the path of a deadlock that prevents the operation from ever getting its turn, or null if there is none.
+     */
     @Nullable
     List<String> deadlockBefore(Turn unbegun) {
         Stream<Wait> waits = unbegun.state == Turn.State.WAITING
@@ -272,14 +283,17 @@ final class Turns {
         dependents.settle(turn, how);
     }
 
-    /** The caller has been told that an operation failed: dependents that need its success are skipped. */
+    /**
+     * Called when a failure has been reported to the caller. Skips the dependents that require the operation to
+     * succeed.
+     */
     void failed(Turn turn, Ending how) {
         dependents.failed(turn, how);
     }
 
     /**
-     * The caller has been told, and its transaction has not ended: others get the slot and the id, but not the keys.
-     * Dependents go on, as they may come from the same transaction.
+     * Called when the caller has been notified but its transaction is still open. Releases the slot and the id, but not
+     * the keys. Dependents proceed, because they may belong to the same transaction.
      */
     void awaitTransaction(Turn turn, Ending how) {
         turn.awaitsTransaction = true;
@@ -295,7 +309,10 @@ final class Turns {
         }
     }
 
-    /** A nested success may yet be undone with the outermost operation: nothing outside of that one builds on it before. */
+    /**
+     * A successful nested operation may still be rolled back with the outermost one, so outside dependents must wait
+     * until that one finishes.
+     */
     private boolean isAdopted(Turn turn, Ending how) {
         if (turn.outer == null || !how.isSuccess()) {
             return false;
@@ -307,7 +324,7 @@ final class Turns {
         return true;
     }
 
-    /** An operation is over: its turn passes on. */
+    /** Finishes an operation and releases its turn. */
     void over(Turn turn, Ending how) {
         if (turn.state == Turn.State.OVER) {
             return;
@@ -317,7 +334,7 @@ final class Turns {
             return;
         }
         if (turn.outer != null && turn.top().adopted != null) {
-            // Its caller was told a success, and then its transaction was rolled back.
+            // Success was reported to the caller, but its transaction was then rolled back.
             turn.top().adopted.remove(turn);
         }
         end(turn, how);
@@ -327,7 +344,7 @@ final class Turns {
         }
     }
 
-    /** A nested success has been undone: its id is free again. */
+    /** Frees the id of a successful nested operation that has been rolled back. */
     void undone(Turn nested, Ending how) {
         Turn top = nested.top();
         if (top.adopted != null && top.adopted.remove(nested)) {
@@ -360,7 +377,7 @@ final class Turns {
         List.copyOf(turn.keys).forEach(key -> queue.giveBack(key, turn));
     }
 
-    /** Whether some queued operations never have a turn as long as these keep their slots. */
+    /** Whether some queued operations can never get a turn while the given operations keep their slots. */
     boolean areHeldUpBy(List<Turn> stuck) {
         long held = stuck.stream().filter(turn -> turn.hasSlot).count();
         long heldOfAll = stuck.stream()
