@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The claims of one process. It forgets a resource that it neither wants nor holds. */
+/** Tracks the claims of one process. A resource that is neither requested nor held is forgotten. */
 final class Requester {
 
     final Requests requests;
@@ -33,14 +33,14 @@ final class Requester {
         this.confirmations = new Confirmations(requests.member.group(), requests.member.times());
     }
 
-    // ---- calls of the lock manager
+    // ---- calls from the lock manager
 
     void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply, Moment now) {
         Claim claim = claims.get(request.resource());
         if (claim != null) {
             claim.check(now);
             if (claim.disowned && claim.ticket.equals(request.ticket())) {
-                // The manager asks for it again, so it does not act on it.
+                // The manager is requesting the lease again, so it is not using it
                 claim.release(null, now);
             }
         }
@@ -74,7 +74,7 @@ final class Requester {
         confirmations.whenDone(resource, ticket, reply);
     }
 
-    // ---- from the voters
+    // ---- responses from the voters
 
     void answered(ProcessId from, OfVoter answer, Moment now) {
         confirmations.answered(from, answer);
@@ -118,7 +118,7 @@ final class Requester {
         }
     }
 
-    /** Relies on no present lease any more, see {@link Claim#disown}, and on no answer to an earlier message. */
+    /** Stops relying on all current leases (see {@link Claim#disown}) and on responses to earlier messages. */
     void disownAll(Moment now) {
         requests.lastStamp = Math.max(requests.lastStamp, now.nanos());
         for (Claim claim : List.copyOf(claims.values())) {

@@ -9,16 +9,19 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Stamps and sends the requests of all claims of one process. */
+/** Timestamps and sends the requests of all claims of one process. */
 final class Requests {
 
     final Membership member;
-    /** Null when the process may ask. */
+    /** Supplies the reason why this process may not send requests, or null if it may. */
     final Supplier<@Nullable String> whyNotAsking;
-    /** Why voters do not listen to this process, in their own words, by node id. Forgotten when a voter listens again. */
+    /**
+     * The reasons that voters gave for refusing this process, by node id. An entry is removed when the voter accepts
+     * requests again.
+     */
     final Map<String, String> refusals = new TreeMap<>();
 
-    /** Tells the lock manager that a resource is worth another look. */
+    /** Notifies the lock manager that a resource may be available. */
     final Consumer<Resource> hints;
 
     final HybridClock clock;
@@ -35,7 +38,10 @@ final class Requests {
         member.out().ask(voter, message);
     }
 
-    /** Strictly rising; may run ahead of the clock by as many nanoseconds as there were stamps in one of its ticks. */
+    /**
+     * Returns a strictly increasing stamp. It may run ahead of the clock by one nanosecond for each stamp issued within
+     * a single clock tick.
+     */
     Moment stamp(Moment now) {
         lastStamp = Math.max(lastStamp + 1, now.nanos());
         return new Moment(lastStamp, now.micros());

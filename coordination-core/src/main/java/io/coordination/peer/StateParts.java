@@ -6,18 +6,18 @@ import io.coordination.peer.PeerMessage.State;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Cuts the leases that a voter knows into parts that fit into messages, however long their names are. */
+/** Splits the leases known to a voter into parts that fit into messages, regardless of the length of their names. */
 final class StateParts {
 
-    /** Bytes of the leases in one part; what comes before them fits into the rest of a message. */
+    /** The maximum size of the leases in one part, in bytes. The preceding fields fit into the rest of the message. */
     static final int MOST_BYTES = 48 * 1024;
 
-    /** Leases of the longest names that are in a part at least, if it is not the last one. */
+    /** The minimum number of leases in every part except the last, even with names of maximum length. */
     static final int LEAST_LEASES = 20;
 
     private StateParts() {}
 
-    /** At least one, which may be empty. */
+    /** Returns at least one part, which may be empty. */
     static List<List<KnownLease>> of(List<KnownLease> leases, ProcessId from) {
         List<List<KnownLease>> parts = new ArrayList<>();
         int begin = 0;

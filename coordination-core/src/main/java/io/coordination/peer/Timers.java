@@ -34,7 +34,7 @@ final class Timers<K> {
         return inOrder.isEmpty() ? NEVER : inOrder.first().at;
     }
 
-    /** Takes out the one that has been due for longest; null if none is. */
+    /** Removes and returns the key that has been due the longest, or null if none is due. */
     @Nullable
     K takeDue(long now) {
         if (due() > now) {

@@ -3,17 +3,20 @@ package io.coordination.peer;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Where a voter keeps, for its next process, a bound of the token bases that it has granted: the data directory. With it tokens
- * rise across restarts whatever the wall clocks show. One process of a node uses it at a time.
+ * Persists an upper bound on the token bases that a voter has granted, in the data directory, for use after a restart.
+ * This makes tokens increase across restarts regardless of the wall clocks. Only one process per node id uses it at a
+ * time.
  */
 public interface TokenCeiling {
 
-    /** {@return the bound last stored, 0 before the first} Called once, before the process votes; may block. */
+    /**
+     * {@return the last stored bound, or 0 if none has been stored} Called once, before the process votes; may block.
+     */
     long stored();
 
     /**
-     * Stores a higher bound. Must not block. Completes when the bound survives a crash of the machine. If it fails, the voter grants nothing above
-     * the bound before and tries again.
+     * Stores a higher bound without blocking. The returned stage completes when the bound would survive a machine
+     * crash. If it fails, the voter grants nothing above the previous bound and retries.
      */
     CompletionStage<?> raise(long ceiling);
 }

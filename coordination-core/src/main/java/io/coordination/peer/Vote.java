@@ -6,32 +6,32 @@ import io.coordination.peer.PeerMessage.Queued;
 import io.coordination.time.Moment;
 import org.jspecify.annotations.Nullable;
 
-/** The latest answer of one voter to a {@link Claim}. */
+/** The latest response of one voter to a {@link Claim}. */
 final class Vote {
 
     final String voter;
 
-    /** The stamp of which the grant is worth; null without a grant. */
+    /** The request stamp from which the grant's validity is measured, or null if there is no grant. */
     @Nullable
     Moment echo;
 
     long incarnation;
     long base;
 
-    /** Grants that answer anything older were given back. */
+    /** Grants that respond to older stamps have been yielded. */
     long yieldMark = Long.MIN_VALUE;
 
     boolean othersWait;
     boolean answered;
     boolean queued;
 
-    /** While it is queued: whether an earlier ticket has the lease or waits for it at this voter. */
+    /** While queued, whether an earlier ticket holds or awaits the lease at this voter. */
     boolean behindEarlier;
 
     @Nullable
     ProcessId holder;
 
-    /** While it is queued: when the lease in the way runs out, on the monotonic clock of this process. */
+    /** While queued, the time at which the blocking lease expires, on this process's monotonic clock. */
     long freeAt;
 
     Vote(String voter) {

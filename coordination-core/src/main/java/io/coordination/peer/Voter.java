@@ -20,22 +20,25 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One vote: grants, queues and refuses for every resource. After a loss of memory it is silent until other voters have
- * told it its earlier grants, or these have run out; see {@link Recovery}.
+ * A single voter, which grants, queues and refuses requests for every resource. After losing its memory, it does not
+ * respond until other voters have sent it its earlier grants or those grants have expired; see {@link Recovery}.
  */
 final class Voter {
 
-    /** The voter refuses further resources beyond this many: it could not tell them to a voter that recovers. */
+    /** The voter refuses resources beyond this limit, because it could not send them all to a recovering voter. */
     static final int MOST_RESOURCES = State.MOST_PARTS * StateParts.LEAST_LEASES;
 
-    /** Beyond this many that wait for the disk, further ones are not taken up, and ask again. */
+    /**
+     * The maximum number of requests that wait for the ceiling to be stored. Further requests are dropped, and their
+     * senders retry.
+     */
     private static final int MOST_UNCOVERED = 1_000;
 
     private final Membership member;
     private final Recovery recovery;
     private final Ceiling ceiling;
 
-    /** Two generations, swapped each {@code keep}: no timer for each record. */
+    /** Two generations of records, swapped every {@code keep} interval, which avoids a timer per record. */
     private Map<Resource, VoterRecord> young = new HashMap<>();
 
     private Map<Resource, VoterRecord> old = new HashMap<>();
@@ -45,7 +48,7 @@ final class Voter {
     private long nextSwap;
     private final Answers answers;
 
-    /** @param floor no base at or below it is granted */
+    /** @param floor no token base at or below this value is granted */
     Voter(Membership member, Recovery recovery, Ceiling ceiling, long floor, Moment now) {
         this.member = member;
         this.recovery = recovery;
@@ -66,9 +69,10 @@ final class Voter {
             return;
         }
         ceiling.want(ask.base());
-        // A base above the stored ceiling could be forgotten, and drawn again
+        // A base above the stored ceiling could be forgotten and issued again
         if (ask.base() > ceiling.stored()) {
-            // The disk takes some milliseconds; without this, requesters would wait until they ask again.
+            // The write takes a few milliseconds. Keep the request, or the requester would have to wait for its next
+            // retry.
             if (uncovered.size() < MOST_UNCOVERED) {
                 uncovered.add(new Uncovered(from, ask));
             }
@@ -79,26 +83,24 @@ final class Voter {
             answers.refuse(from, "more than " + MOST_RESOURCES + " resources are held or waited for");
             return;
         }
-        VoterRecord asked = record == null ? make(ask.resource()) : record;
-        asked.ask(from, ask, now);
-        timers.set(ask.resource(), asked.due());
+        VoterRecord target = record == null ? make(ask.resource()) : record;
+        target.ask(from, ask, now);
+        timers.set(ask.resource(), target.due());
     }
 
     private @Nullable String whyRefused(ProcessId from, Ask ask) {
         if (!ask.ticket().owner().equals(from)) {
-            return "it asks with a ticket of " + ask.ticket().owner() + ". Please report this as a bug.";
+            return "the request carries a ticket of " + ask.ticket().owner() + ". Please report this as a bug.";
         }
         if (ask.lease().toNanos() > member.times().longestGrant()) {
-            return "it asks for a lease of " + ask.lease() + "; the longest that is granted is "
-                    + member.group().longestGrant() + ". Give all members the same coordination.peers.grant.";
+            return "the requested lease of " + ask.lease() + " exceeds the maximum of " + member.group().longestGrant() + ". Set the same coordination.peers.grant on all instances.";
         }
         return member.group().workersMayAsk() || member.group().isVoter(from.nodeId())
                 ? null
-                : from.nodeId() + " does not vote, and workers may not ask. Set coordination.peers.workers=true"
-                        + " on all members, or make it a voter.";
+                : from.nodeId() + " is not a voter, and workers may not request locks." + " Set coordination.peers.workers=true on all instances, or make it a voter.";
     }
 
-    /** Serves or refuses the requests that waited for the ceiling to be stored. */
+    /** Serves or refuses the requests that were waiting for the ceiling to be stored. */
     void ceilingTried(Moment now) {
         List<Uncovered> waiting = List.copyOf(uncovered);
         uncovered.clear();
@@ -118,7 +120,7 @@ final class Voter {
         if (!recovery.isIn()) {
             return;
         }
-        // A request that still waits for the disk must not be granted after its release is confirmed
+        // A request that is still waiting for the ceiling must not be granted after its release is confirmed
         uncovered.removeIf(waiting -> waiting.isEndedBy(from, free));
         VoterRecord record = find(free);
         if (record == null && free.next() != null && size() < MOST_RESOURCES) {
@@ -131,7 +133,7 @@ final class Voter {
         answers.send(from, Stale.confirming(free));
     }
 
-    /** Notes the new incarnation before it tells its leases, so that every later grant carries that incarnation. */
+    /** Records the new incarnation before sending the leases, so that every later grant carries that incarnation. */
     void read(ProcessId from, Read read, Moment now) {
         member.known().learn(from.nodeId(), from.incarnation());
         boolean recovers = !recovery.isIn();
@@ -207,7 +209,10 @@ final class Voter {
 
     // ---- steps
 
-    /** Adopts what the other voters have told. Its floor is at least the wall clock, if it relies on that. */
+    /**
+     * Adopts the state received from the other voters. If recovery relies on the wall clock, the floor is at least the
+     * current time.
+     */
     private void enter(Moment now) {
         answers.floorOfAll = Math.max(answers.floorOfAll, recovery.floor(now));
         recovery.adopt((lease, until) -> {

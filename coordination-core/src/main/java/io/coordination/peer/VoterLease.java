@@ -6,12 +6,13 @@ import io.coordination.time.Moment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lease as a voter has it.
+ * A lease as recorded by a voter.
  *
- * @param owner null if a voter without memory was told of two owners: then it excludes all processes until it expires
- * @param echo the newest granted stamp of the owner
+ * @param owner null if a recovering voter received two different owners, in which case the lease excludes all processes
+ *     until it expires
+ * @param echo the owner's newest granted stamp
  * @param base {@link #UNKNOWN} if the lease was learned from another voter
- * @param until on the monotonic clock of this voter
+ * @param until the expiry time, on this voter's monotonic clock
  */
 record VoterLease(@Nullable ProcessId owner, Moment echo, Ticket ticket, long base, long until) {
 

@@ -17,18 +17,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record of a voter for one resource: the lease it has granted, the queue behind it, and the floor of its tokens. A live lease
- * of another process is never replaced; refusing is always safe. The rules are those of {@code docs/peer-leases.md}.
+ * A voter's record for one resource: the granted lease, the wait queue, and the token floor. A live lease of another
+ * process is never replaced, and refusing is always safe. The rules are described in {@code docs/peer-leases.md}.
  */
 final class VoterRecord {
 
-    /** Beyond this many processes that wait for one resource at one voter, further ones are turned away. */
+    /** The maximum number of processes that wait for one resource at one voter. Further requests are refused. */
     static final int LONGEST_QUEUE = 1_000;
 
     private final Answers answers;
     private final Resource resource;
 
-    /** Sorted by ticket, one for each process. */
+    /** Sorted by ticket, with one entry per process. */
     private final List<QueueEntry> queue = new ArrayList<>(1);
 
     @Nullable
@@ -38,7 +38,9 @@ final class VoterRecord {
     private @Nullable String reservedFor;
     private long reservedUntil;
 
-    /** Whether it is reserved for a node that was named; else it is for an entry whose base was behind. */
+    /**
+     * True if the lease is reserved for a named node id, and false if it is reserved for an entry whose base was stale.
+     */
     private boolean reservedByName;
 
     VoterRecord(Answers answers, Resource resource) {
@@ -63,7 +65,7 @@ final class VoterRecord {
         }
         if (ask.held()) {
             if (lease == null) {
-                // A holder fills in a voter that missed it.
+                // The holder restores its lease at a voter that missed the grant
                 queue.remove(known);
                 grant(from, ask.ticket(), ask.stamp(), ask.base(), ask.lease().toNanos(), now);
             }
@@ -104,7 +106,10 @@ final class VoterRecord {
         serve(now);
     }
 
-    /** Adopts a lease that another voter has told. If two voters name different owners, it excludes all processes until it expires. */
+    /**
+     * Adopts a lease reported by another voter. If two voters report different owners, the lease excludes all processes
+     * until it expires.
+     */
     void adopt(KnownLease known, long until) {
         VoterLease adopted = lease;
         if (adopted == null) {
@@ -123,7 +128,7 @@ final class VoterRecord {
 
     // ---- queries
 
-    /** A tick is wanted only for waiters. Without them, the end of a lease is seen at the next look. */
+    /** A tick is needed only if there are waiters. Otherwise, expiry is detected on the next access. */
     long due() {
         if (queue.isEmpty()) {
             return Timers.NEVER;
@@ -137,7 +142,7 @@ final class VoterRecord {
         return lease == null && queue.isEmpty() && reservedFor == null;
     }
 
-    /** As {@link #isIdle}, but changes nothing. */
+    /** Like {@link #isIdle}, but without side effects. */
     boolean isUnused(long nanos) {
         return (lease == null || lease.until() <= nanos) && queue.isEmpty() && reservedFor == null;
     }
@@ -162,7 +167,10 @@ final class VoterRecord {
 
     // ---- rules
 
-    /** The owner asks with a later ticket, so its former tenure is over, even if its FREE was lost. */
+    /**
+     * A request from the owner with a later ticket means that its previous tenure has ended, even if its FREE message
+     * was lost.
+     */
     boolean endsOwnTenure(VoterLease current, Ask ask) {
         return !ask.held()
                 && ask.stamp().nanos() > current.echo().nanos()
@@ -170,17 +178,20 @@ final class VoterRecord {
                 && current.ticket().compareTo(ask.ticket()) < 0;
     }
 
-    /** Stamps order the messages of one process. A message older than the present grant changes nothing. */
+    /** Stamps order the messages of one process. A message older than the current grant has no effect. */
     boolean isOld(VoterLease current, Moment stamp) {
         return stamp.nanos() < current.echo().nanos();
     }
 
-    /** Tokens rise: a base at or below the floor belongs to an earlier tenure. */
+    /** Tokens increase, so a base at or below the floor belongs to an earlier tenure. */
     boolean isBehind(long base) {
         return base <= Math.max(floor, answers.floorOfAll);
     }
 
-    /** Whether the owner asks for its present tenure. The base of an adopted lease is not known, so it is checked anew. */
+    /**
+     * Whether the owner's request refers to its current tenure. The base of an adopted lease is unknown, so it is
+     * checked again.
+     */
     boolean confirms(VoterLease current, Ask ask) {
         return ask.held() || ask.base() == current.base();
     }
@@ -203,11 +214,11 @@ final class VoterRecord {
         if (reservedFor != null && reservedUntil <= now.nanos()) {
             reservedFor = null;
         }
-        // Also while the lease is held: a dead head would hide from the owner that those behind it wait.
+        // Also purge while the lease is held, because a dead head entry would hide the remaining waiters from the owner
         queue.removeIf(entry -> entry.diesAt <= now.nanos());
     }
 
-    /** Whenever the lease is free, the earliest in the queue gets it. */
+    /** Grants a free lease to the earliest entry in the queue. */
     void serve(Moment now) {
         if (lease != null) {
             return;
@@ -235,7 +246,10 @@ final class VoterRecord {
         }
     }
 
-    /** Whether the free lease waits for an entry whose base is behind. It does so once, for long enough to ask again. */
+    /**
+     * Whether the free lease is reserved for an entry whose base is stale. Each entry gets one reservation, long enough
+     * to retry.
+     */
     boolean waitsFor(QueueEntry entry, Moment now) {
         if (reservedFor != null) {
             return true;
@@ -248,7 +262,7 @@ final class VoterRecord {
         return true;
     }
 
-    /** Whether an earlier entry could have the lease that waits for a later one. */
+    /** Whether an earlier entry could take the lease that is reserved for a later entry. */
     boolean hasEarlierCome() {
         for (QueueEntry entry : queue) {
             if (entry.owner.nodeId().equals(reservedFor)) {
@@ -261,7 +275,10 @@ final class VoterRecord {
         return false;
     }
 
-    /** Tells the first waiter at once that its base is behind, so that it has a new one when the lease gets free. */
+    /**
+     * Immediately notifies the first waiter if its base is stale, so that it has a new base by the time the lease is
+     * free.
+     */
     void tellHead() {
         if (!queue.isEmpty() && isBehind(queue.get(0).base)) {
             tellStale(queue.get(0));

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The latest answer of each voter to a {@link Claim}. */
+/** The latest response of each voter to a {@link Claim}. */
 final class Votes implements Iterable<Vote> {
 
     private final List<String> voters;
@@ -36,7 +36,7 @@ final class Votes implements Iterable<Vote> {
         return count;
     }
 
-    /** The stamps of these grants, the newest first. */
+    /** Returns the stamps of the matching grants, newest first. */
     List<Moment> echoes(Predicate<Vote> which) {
         List<Moment> newestFirst = new ArrayList<>(votes.size());
         for (Vote vote : votes) {

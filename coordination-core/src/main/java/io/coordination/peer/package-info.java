@@ -1,6 +1,6 @@
 /**
- * Leases granted by a majority of voters that talk to each other: the protocol as pure state machines, and the store that
- * runs them.
+ * Leases granted by a majority of interconnected voters. Contains the protocol as pure state machines, and the store
+ * that runs them.
  */
 @NullMarked
 package io.coordination.peer;

@@ -3,27 +3,27 @@ package io.coordination.peerjob;
 import java.util.List;
 
 /**
- * A request to a voter, or its answer. Each has exactly one job, except for a page.
+ * A request to a voter, or its response. Every message except a page has exactly one job.
  *
- * @param asker the incarnation of the process that has sent the request
- * @param round tells the requests of that process apart
+ * @param asker the incarnation of the process that sent the request
+ * @param round distinguishes the requests of that process
  */
 record JobMessage(Kind kind, long asker, long round, List<StoredJob> jobs) {
 
-    /** The order is that of the wire. */
+    /** The order of the constants is part of the wire format. */
     enum Kind {
         READ,
         READ_HISTORY,
         PREPARE,
         ACCEPT,
-        /** Asks for the jobs whose names come after that of this job. */
+        /** Requests the jobs whose names sort after the name of this job. */
         COPY,
         YES,
         /** The voter has promised a higher ballot. */
         NO,
-        /** The voter has no room for a further job. */
+        /** The voter has no capacity for another job. */
         FULL,
-        /** Answers {@link #COPY}. The last page is empty. */
+        /** The response to {@link #COPY}. The last page is empty. */
         PAGE;
 
         boolean isRequest() {
@@ -35,7 +35,7 @@ record JobMessage(Kind kind, long asker, long round, List<StoredJob> jobs) {
         return jobs.get(0);
     }
 
-    JobMessage answer(Kind answer, StoredJob job) {
-        return new JobMessage(answer, asker, round, List.of(job));
+    JobMessage answer(Kind responseKind, StoredJob job) {
+        return new JobMessage(responseKind, asker, round, List.of(job));
     }
 }

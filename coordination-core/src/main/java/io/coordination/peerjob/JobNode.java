@@ -14,10 +14,15 @@ import java.util.Queue;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
-/** One process: its replica, and the sending, repeating and timing out of its proposals. Pure, and not safe for threads. Call {@link #tick} after each step. */
+/**
+ * The job protocol of one process: its replica, and the sending, retrying and timing out of its proposals. A pure state
+ * machine that is not thread-safe. Call {@link #tick} after each step.
+ */
 final class JobNode {
 
-    /** Further proposals wait, so that many jobs do not fill the lanes of the links. */
+    /**
+     * The maximum number of proposals in flight, so that a large number of jobs does not fill the lanes of the links.
+     */
     private static final int WINDOW = 64;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -68,7 +73,7 @@ final class JobNode {
         heardOf(self.nodeId(), self.incarnation());
     }
 
-    /** Whether this process has had a call or a message. Until then it sends nothing. */
+    /** Whether this process has received a call or a message. Until then, it sends nothing. */
     boolean isInUse() {
         return isInUse;
     }
@@ -89,7 +94,7 @@ final class JobNode {
             if (message.kind() == Kind.COPY) {
                 outbox.accept(from.nodeId(), replica.page(message));
             } else if (message.kind().isRequest()) {
-                // A sender with another list of voters may take a worker for a voter
+                // A sender with a different member list may mistake a worker for a voter
                 if (recovery.isDone() && (voters.all().contains(self.nodeId()) || from.equals(self))) {
                     outbox.accept(from.nodeId(), replica.answer(message));
                 }
@@ -128,7 +133,10 @@ final class JobNode {
         }
     }
 
-    /** A few round trips, more with each attempt, and different for each process, so that one writer gets through. */
+    /**
+     * Returns a backoff of a few round trips. It grows with each attempt and differs between processes, so that one
+     * writer succeeds.
+     */
     private long pause(Call call, long now) {
         long trip = Math.max(SHORTEST_PAUSE, now - call.sentAt);
         long spread = trip << Math.min(call.proposal.attempts() + 1, 6);
@@ -136,7 +144,7 @@ final class JobNode {
         return 2 * trip + chance % Math.min(spread, RETRY);
     }
 
-    /** Returns the time of the next call. */
+    /** Returns the time at which the next tick is due. */
     long tick(long now) {
         if (!isInUse) {
             return Alarm.NEVER;
@@ -145,7 +153,7 @@ final class JobNode {
         byRound.values().removeIf(call -> hasEnded(call, now));
         while (byRound.size() < WINDOW && !waiting.isEmpty()) {
             Call call = waiting.remove();
-            // The wait for the window does not count while the voters answer
+            // Time spent waiting for the window does not count as long as the voters are responding
             call.deadline = Math.max(call.deadline, concludedAt + TIMEOUT.toNanos());
             if (!hasEnded(call, now)) {
                 byRound.put(++rounds, call);
@@ -165,7 +173,7 @@ final class JobNode {
         if (call.retryAt > now) {
             return;
         }
-        // An instance that cannot take the lock of a job would claim its ticks in vain
+        // An instance that cannot acquire a job's lock would claim ticks that it cannot run
         if (voters.targets().size() < voters.needed() || !canLock.getAsBoolean()) {
             call.retryAt = now + POLL;
             return;
@@ -188,12 +196,8 @@ final class JobNode {
         if (call.deadline <= now && !call.proposal.result.isDone()) {
             call.proposal.fail(
                     canLock.getAsBoolean()
-                            ? voters.quorum() + " of the voters " + voters.all() + " must answer for the job \""
-                                    + call.proposal.name + "\", but have not done so within " + TIMEOUT.toSeconds()
-                                    + " s. Reachable: " + voters.reachable() + ". Check that the others run."
-                                    + " A voter that has just started answers when it has copied their jobs."
-                            : "This instance uses no jobs until it can take locks. After a start, wait for the"
-                                    + " other voters, or for coordination.peers.grant to pass.");
+                            ? voters.quorum() + " of the voters " + voters.all() + " must answer for the job \"" + call.proposal.name + "\", but did not within " + TIMEOUT.toSeconds() + " s. Reachable: " + voters.reachable() + ". Check that the other voters are running." + " A voter that has just started responds once it has copied their jobs."
+                            : "This instance cannot use jobs until it can acquire locks." + " After startup, wait for the other voters, or for" + " coordination.peers.grant to elapse.");
         }
         return call.proposal.result.isDone();
     }

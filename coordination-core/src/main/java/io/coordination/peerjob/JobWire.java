@@ -14,24 +14,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The messages about jobs as bytes; see {@code docs/wire.md}. */
+/** Encodes and decodes job messages; see {@code docs/wire.md}. */
 final class JobWire {
 
     static final int LONGEST_NAME = 4_000;
     static final int LONGEST_STATE = 32_000;
 
-    /** The bytes for the jobs of one body. The longest job fits, and so do the incarnations of 15 voters beside it. */
+    /** The bytes available for the jobs in one body. The largest job fits, along with the incarnations of 15 voters. */
     static final int ROOM = 56_000;
 
     private static final int MAXIMUM_VOTERS = 15;
     private static final List<Kind> KINDS = List.of(Kind.values());
 
-    /** The content of one body. Without messages, it tells a voter that there are jobs to copy. */
+    /** The content of one body. A bundle without messages signals to a voter that there are jobs to copy. */
     record Bundle(Map<String, Long> incarnations, List<JobMessage> messages) {}
 
     private JobWire() {}
 
-    /** Includes the fields of a message. */
+    /** Returns an upper bound on the encoded size of a job, including the message fields. */
     static int maximumSize(StoredJob job) {
         return 3 * job.name().length()
                 + job.row().state().length()
@@ -39,7 +39,7 @@ final class JobWire {
                 + 256;
     }
 
-    /** Returns at least one body. Each has all incarnations. */
+    /** Returns at least one body. Each body contains all incarnations. */
     static List<Body> write(Bundle bundle) {
         List<Body> bodies = new ArrayList<>();
         WireWriter out = begin(bundle);
@@ -124,7 +124,7 @@ final class JobWire {
 
     private static String ascii(WireReader in, int longest) throws MalformedMessageException {
         String text = new String(in.bytes(longest), US_ASCII);
-        // Decoding replaces other bytes by this character
+        // Decoding replaces non-ASCII bytes with this character
         if (text.indexOf('\uFFFD') >= 0) {
             throw in.malformed("a state or history must be ASCII");
         }

@@ -35,10 +35,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps jobs in the memory of a majority of the voters. Reads and changes are linearizable while a majority runs, is linked, and has copied the jobs after
- * its start. Otherwise calls fail after 2 s, and the latest changes may be lost. All are lost when all voters stop together.
+ * Keeps jobs in the memory of a majority of the voters. Reads and changes are linearizable as long as a majority is
+ * running, is linked, and has copied the jobs after startup. Otherwise, calls fail after 2 s and the latest changes may
+ * be lost. All jobs are lost if all voters stop at the same time.
  *
- * <p>Each voter needs this store, also one without jobs. It sends nothing until an instance uses a job.
+ * <p>Every voter needs this store, even if it has no jobs. The store sends nothing until an instance uses a job.
  */
 public final class PeerJobStore implements JobStore {
 
@@ -59,8 +60,8 @@ public final class PeerJobStore implements JobStore {
     /**
      * Must be created before the channel opens its links.
      *
-     * @param canLock whether this process may ask for leases now; calls wait for that. Must not block
-     * @param scheduler ends the calls that time out, so it must run for as long as the store is called
+     * @param canLock whether this process may currently request leases; calls wait until it may. Must not block
+     * @param scheduler ends the calls that time out, so it must keep running for as long as the store is in use
      */
     public PeerJobStore(
             ProcessId self,
@@ -131,7 +132,7 @@ public final class PeerJobStore implements JobStore {
         }
     }
 
-    /** Does not block. */
+    /** Submits the proposals without blocking. */
     void submit(List<Proposal> proposals) {
         stepper.act(now -> proposals.forEach(proposal -> node.submit(proposal, now)));
     }
@@ -140,7 +141,7 @@ public final class PeerJobStore implements JobStore {
         requireAtMost(JobWire.LONGEST_NAME, "name", job, job);
         if (job.isEmpty() || !StandardCharsets.UTF_8.newEncoder().canEncode(job)) {
             throw new IllegalArgumentException(
-                    "The name of a job must not be empty or have half surrogate pairs: \"" + LogText.of(job) + "\"");
+                    "The name of a job must not be empty or contain unpaired surrogates: \"" + LogText.of(job) + "\"");
         }
     }
 
@@ -155,12 +156,11 @@ public final class PeerJobStore implements JobStore {
     public @Nullable String warning() {
         Voters seen = voters;
         return seen.dependsOnOutdated()
-                ? "The voters " + seen.outdated() + " keep no jobs, and the others are no majority. A tick may run"
-                        + " twice, and the history may be lost. Update all voters, and keep a minimumHold until then."
+                ? "The voters " + seen.outdated() + " keep no jobs, and the remaining voters are not a majority." + " A tick may run twice, and the history may be lost." + " Update all voters, and keep a minimumHold until then."
                 : null;
     }
 
-    /** The median of the clocks of the linked voters, so that all instances follow the same one. */
+    /** Returns the median of the linked voters' clocks, so that all instances follow the same clock. */
     Instant now() {
         List<Duration> leads = new ArrayList<>();
         for (Member member : channel.members()) {
@@ -188,14 +188,15 @@ public final class PeerJobStore implements JobStore {
         stepper.act(now -> {
             node.see(seen);
             if (node.isInUse() && change.linked() != null && seen.reachable().contains(voter)) {
-                // A voter without jobs of its own begins to copy with the first body, even an empty one
+                // A voter without its own jobs starts copying when it receives the first body, even an empty one
                 outgoingTo(voter);
             }
         });
     }
 
     private Voters lookAtVoters() {
-        // Asked before and after the members, so that a link that opens or ends meanwhile does not look outdated
+        // Check both before and after listing the members, so that a link that opens or closes in between does not
+        // appear outdated
         Set<String> receivers = group.voters().stream().filter(this::keepsJobs).collect(Collectors.toSet());
         Set<String> reachable = new TreeSet<>(Set.of(self.nodeId()));
         Set<String> outdated = new TreeSet<>();
@@ -223,7 +224,7 @@ public final class PeerJobStore implements JobStore {
         return outgoing.computeIfAbsent(to, key -> new ArrayList<>());
     }
 
-    /** The messages of one step to one node share their bodies. */
+    /** Batches the messages that one step sends to the same instance into shared bodies. */
     private long settle(long now) {
         long due = node.tick(now);
         outgoing.forEach((to, messages) -> {

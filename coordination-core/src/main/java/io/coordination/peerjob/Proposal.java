@@ -13,13 +13,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One read or compare-and-set of one job: a proposer of Paxos. Each attempt begins with a read, which disturbs no other writer. That is enough if a
- * majority agrees and there is nothing to write. Otherwise it prepares a ballot, and has the latest content accepted, with its change if the version
- * fits. Pure, and not safe for threads.
+ * A Paxos proposer for one read or compare-and-set of one job. Each attempt starts with a read, which does not
+ * interfere with other writers and is sufficient if a majority agrees and there is nothing to write. Otherwise, the
+ * proposer prepares a ballot and asks the voters to accept the latest content, including its change if the version
+ * matches. A pure state machine that is not thread-safe.
  */
 final class Proposal {
 
-    /** The job as a majority has it, and whether the change was written. */
+    /** The job as stored by a majority, and whether the change was written. */
     record Result(StoredJob job, boolean isWritten) {}
 
     final String name;
@@ -59,20 +60,19 @@ final class Proposal {
         return attempts;
     }
 
-    /** Whether the present request has met another writer. Further answers may still complete it. */
+    /** Whether the current request has conflicted with another writer. Further responses may still complete it. */
     boolean isContested() {
         return isContested;
     }
 
     /**
-     * Takes an answer to the present request, and returns whether there is a next request.
+     * Processes a response to the current request, and returns whether another request must be sent.
      *
-     * @param isReplaced whether a voter has restarted, and may have forgotten its answer
+     * @param isReplaced tests whether a voter has restarted and may have forgotten its response
      */
     boolean answered(ProcessId from, JobMessage answer, int needed, Predicate<ProcessId> isReplaced, Moment now) {
         if (answer.kind() == Kind.FULL) {
-            fail("A voter keeps " + Replica.MAXIMUM_JOBS + " jobs, and has refused the job \"" + name
-                    + "\". Names of jobs must not change often. To forget removed jobs, stop all voters together.");
+            fail("A voter keeps " + Replica.MAXIMUM_JOBS + " jobs, and has refused the job \"" + name + "\". Job names must not change often. To discard removed jobs, stop all voters at the same" + " time.");
         } else if (answer.kind() == Kind.NO) {
             isContested = true;
         } else {
@@ -91,7 +91,7 @@ final class Proposal {
     }
 
     private boolean prepareIfNeeded(StoredJob latest, int needed, Moment now) {
-        // A voter with a higher promise may have only copied this content, and another writer may be replacing it
+        // A voter with a higher promise may only have copied this content, and another writer may be replacing it
         long agreeing = answers.values().stream()
                 .filter(job -> job.accepted() == latest.accepted() && job.promised() == job.accepted())
                 .count();
@@ -139,7 +139,7 @@ final class Proposal {
                 && writes.size() == StoredJob.MAXIMUM_WRITES
                 && writes.get(writes.size() - 1) > tried.get(0);
         if (!isWritten && mayBeForgotten) {
-            fail("The job \"" + name + "\" has changed too often to tell whether a change was written. Read it again.");
+            fail("The job \"" + name + "\" has changed too often to determine whether a change was written. Read it again.");
         } else {
             result.complete(new Result(chosen, isWritten));
         }

@@ -10,14 +10,15 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
- * Copies the jobs of all other voters into the replica of a voter that has started, and so has forgotten its promises. If a voter stays away, a majority
- * is enough after a while. Pure, and not safe for threads.
+ * Copies the jobs of all other voters into the replica of a voter that has just started and has therefore lost its
+ * promises. If a voter stays unreachable, a majority is sufficient after a timeout. A pure state machine that is not
+ * thread-safe.
  */
 final class Recovery {
 
     private static final long RETRY = Duration.ofMillis(250).toNanos();
 
-    /** The next page of one voter. */
+    /** The next page to request from one voter. */
     private record Cursor(long page, String after, long askAt) {}
 
     private final ProcessId self;
@@ -47,7 +48,7 @@ final class Recovery {
         return pending.isEmpty();
     }
 
-    /** Returns the time of the next call. The first call begins the recovery. */
+    /** Returns the time at which the next tick is due. The first call starts the recovery. */
     long tick(Voters voters, long now) {
         givesUpAt = Math.min(givesUpAt, now + timeout);
         pending.keySet().removeAll(voters.outdated());

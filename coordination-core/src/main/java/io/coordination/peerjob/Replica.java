@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** The jobs in the memory of one voter, and its answers: an acceptor of Paxos for each job. Pure, and not safe for threads. */
+/**
+ * The jobs in one voter's memory. Acts as a Paxos acceptor for each job. A pure state machine that is not thread-safe.
+ */
 final class Replica {
 
     static final int MAXIMUM_JOBS = 10_000;

@@ -6,11 +6,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One job as a voter has it.
+ * One job as stored by a voter.
  *
- * @param promised the voter accepts no lower ballot
- * @param accepted the ballot with which the remaining fields came
- * @param writes the ballots that have proposed the latest changes, newest first; they tell an interrupted writer whether its change was written
+ * @param promised the lowest ballot that the voter accepts
+ * @param accepted the ballot with which the remaining fields were accepted
+ * @param writes the ballots that proposed the latest changes, newest first; an interrupted writer uses them to
+ *     determine whether its change was written
  */
 record StoredJob(String name, long promised, long accepted, Row row, String history, List<Long> writes) {
 
@@ -44,7 +45,7 @@ record StoredJob(String name, long promised, long accepted, Row row, String hist
                         .toList());
     }
 
-    /** The later content, with the higher promise. */
+    /** Returns the later content, with the higher promise. */
     StoredJob merge(StoredJob other) {
         return (other.accepted > accepted ? other : this).withPromise(Math.max(promised, other.promised));
     }

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The voters, as one process sees them.
+ * The voters, as seen by one process.
  *
- * @param reachable the linked voters that keep jobs, and this process if it is a voter
- * @param outdated the linked voters that keep no jobs, such as those of release 0.2
+ * @param reachable the linked voters that store jobs, and this process if it is a voter
+ * @param outdated the linked voters that do not store jobs, such as those of release 0.2
  */
 record Voters(String self, List<String> all, Set<String> reachable, Set<String> outdated) {
 
@@ -15,12 +15,17 @@ record Voters(String self, List<String> all, Set<String> reachable, Set<String> 
         return all.size() / 2 + 1;
     }
 
-    /** Whether there is a majority only with outdated voters. Two instances may then ask different voters. */
+    /**
+     * Whether a majority exists only if outdated voters are counted. Two instances may then contact different voters.
+     */
     boolean dependsOnOutdated() {
         return reachable.size() < quorum() && reachable.size() + outdated.size() >= quorum();
     }
 
-    /** The nodes to ask. A worker keeps its jobs itself while it has only outdated voters. */
+    /**
+     * Returns the node ids to send requests to. A worker stores its jobs locally while it can reach only outdated
+     * voters.
+     */
     Set<String> targets() {
         return reachable.isEmpty() && dependsOnOutdated() ? Set.of(self) : reachable;
     }

@@ -1,8 +1,10 @@
 /**
- * Keeps jobs in the memory of the voters. Begin at {@link io.coordination.peerjob.PeerJobStore}. Three pure classes have the protocol: {@code Replica}
- * for a voter, {@code Proposal} for one read or write, and {@code JobNode}, which joins them.
+ * Keeps jobs in the memory of the voters. The entry point is {@link io.coordination.peerjob.PeerJobStore}. Three pure
+ * classes implement the protocol: {@code Replica} for a voter, {@code Proposal} for one read or write, and
+ * {@code JobNode}, which connects them.
  *
- * <p>Sources: D. Rystsov, "CASPaxos: Replicated State Machines without logs", 2018. Incarnations in answers: as in {@code io.coordination.peer}.
+ * <p>Source: D. Rystsov, "CASPaxos: Replicated State Machines without logs", 2018. Responses carry incarnations in the
+ * same way as in {@code io.coordination.peer}.
  */
 @NullMarked
 package io.coordination.peerjob;

@@ -2,14 +2,17 @@ package io.coordination.runtime;
 
 import java.util.function.BooleanSupplier;
 
-/** Waits a few microseconds without parking the thread, which would take longer. */
+/** Spins for a few microseconds instead of parking the thread, which would take longer. */
 public final class BriefSpin {
 
     private static final int MOST = Runtime.getRuntime().availableProcessors() > 1 ? 200 : 0;
 
     private BriefSpin() {}
 
-    /** {@return the last answer of {@code done}} Asks until it is yes, or for a few microseconds; only once on a single processor. */
+    /**
+     * {@return the last result of {@code done}} Polls until it is true or a few microseconds have passed; on a single
+     * processor, it polls only once.
+     */
     public static boolean until(BooleanSupplier done) {
         for (int i = 0; i < MOST; i++) {
             if (done.getAsBoolean()) {

@@ -5,32 +5,33 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the callbacks on futures of users, and ends such futures by time. */
+/** Runs callbacks on futures that are returned to users, and applies timeouts to those futures. */
 public final class Callbacks {
 
     private Callbacks() {}
 
-    /** {@return a new executor as {@link #on} makes them, with threads of its own} */
+    /** {@return a new executor like the one from {@link #on}, with its own threads} */
     public static Executor defaultExecutor() {
         return on(Workers.onDemand("coordination-callbacks"));
     }
 
     /**
-     * {@return an executor for code of users. It needs few threads for quick tasks, and one more for each task that blocks}
+     * {@return an executor for user code, which needs few threads for short tasks and one more for each task that
+     * blocks}
      *
-     * @param threads run the tasks; if it refuses, they run on the calling thread
+     * @param threads runs the tasks; if it rejects them, they run on the calling thread
      */
     public static Executor on(Executor threads) {
         return new Relay(threads);
     }
 
-    /** {@return the same future, which fails after a time} */
+    /** {@return the same future, which fails after the timeout} */
     public static <T extends @Nullable Object> CompletableFuture<T> orTimeout(
             CompletableFuture<T> future, long timeout, TimeUnit unit) {
         return future.orTimeout(timeout, unit);
     }
 
-    /** {@return the same future, which gets a value after a time} */
+    /** {@return the same future, which completes with the value after the timeout} */
     public static <T extends @Nullable Object> CompletableFuture<T> completeOnTimeout(
             CompletableFuture<T> future, T value, long timeout, TimeUnit unit) {
         return future.completeOnTimeout(value, timeout, unit);

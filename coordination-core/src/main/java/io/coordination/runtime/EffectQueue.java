@@ -5,7 +5,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 
-/** Runs effects one at a time, in the order in which they were added, on a thread that calls {@link #run}. One that fails is logged, and later ones run. */
+/**
+ * Runs effects one at a time, in the order in which they were added, on a thread that calls {@link #run}. If an effect
+ * fails, the failure is logged and later effects still run.
+ */
 public final class EffectQueue {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.runtime");
@@ -13,12 +16,12 @@ public final class EffectQueue {
     private final Queue<Runnable> effects = new ConcurrentLinkedQueue<>();
     private final AtomicInteger calls = new AtomicInteger();
 
-    /** Call {@link #run} after the step. */
+    /** Adds an effect. Call {@link #run} after the step. */
     public void add(Runnable effect) {
         effects.add(effect);
     }
 
-    /** Runs what was added. If another thread runs effects, that one runs these too. */
+    /** Runs the queued effects. If another thread is already running effects, that thread runs them instead. */
     public void run() {
         if (effects.isEmpty() || calls.getAndIncrement() != 0) {
             return;

@@ -1,13 +1,16 @@
 package io.coordination.runtime;
 
-/** The thread that constructs this. Interrupts from outside are held back while it is shielded, and delivered afterwards. */
+/**
+ * Represents the thread that creates this object. External interrupts are deferred while the thread is shielded, and
+ * delivered afterwards.
+ */
 public final class InterruptibleThread {
 
     private final Thread thread = Thread.currentThread();
     private int shields;
     private boolean heldBack;
 
-    /** From any thread. */
+    /** Interrupts the thread. May be called from any thread. */
     void interrupt() {
         synchronized (this) {
             if (shields > 0) {
@@ -18,12 +21,12 @@ public final class InterruptibleThread {
         }
     }
 
-    /** {@return whether the calling thread is this one} */
+    /** {@return whether the calling thread is the thread that this object represents} */
     public boolean isCallingThread() {
         return Thread.currentThread() == thread;
     }
 
-    /** Holds interrupts back from now on, including one that has come before. On this thread. */
+    /** Starts deferring interrupts, including one that is already pending. Must be called on this thread. */
     public void shield() {
         synchronized (this) {
             shields++;
@@ -31,7 +34,7 @@ public final class InterruptibleThread {
         }
     }
 
-    /** Ends one {@link #shield}. On this thread. */
+    /** Ends one {@link #shield}. Must be called on this thread. */
     public void unshield() {
         synchronized (this) {
             if (--shields == 0 && heldBack) {
@@ -41,17 +44,17 @@ public final class InterruptibleThread {
         }
     }
 
-    /** Interrupts the calling thread, after it has caught an interrupt that it could not heed. */
+    /** Restores the calling thread's interrupt status after it has caught an interrupt that it could not act on. */
     public static void interruptAgain() {
         Thread.currentThread().interrupt();
     }
 
-    /** Clears an interrupt of the calling thread whose target has ended. */
+    /** Clears an interrupt of the calling thread that was meant for work that has ended. */
     public static void forgetInterrupts() {
         Thread.interrupted();
     }
 
-    /** Drops an interrupt that is held back, as its target has ended. */
+    /** Discards a deferred interrupt, because the work that it was meant for has ended. */
     void forget() {
         synchronized (this) {
             heldBack = false;

@@ -2,7 +2,7 @@ package io.coordination.runtime;
 
 import java.util.regex.Pattern;
 
-/** Makes text from another process safe for a log or an error message. Internal. */
+/** Sanitizes text from another process for use in a log or an error message. For internal use only. */
 public final class LogText {
 
     /** Control characters, line and paragraph separators, and the marks that change the direction of text. */
@@ -11,7 +11,10 @@ public final class LogText {
 
     private LogText() {}
 
-    /** {@return the text with a question mark for each character that could begin a line or hide a part of it} */
+    /**
+     * {@return the text with a question mark in place of each character that could start a new line or hide part of a
+     * line}
+     */
     public static String of(String text) {
         return UNSAFE.matcher(text).replaceAll("?");
     }

@@ -6,7 +6,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 
-/** Logs the failures of work that is repeated: one warning when they have lasted, as single ones are usual. Safe for any thread. */
+/**
+ * Logs the failures of retried work. Isolated failures are normal, so a single warning is logged only when failures
+ * persist. Thread-safe.
+ */
 public final class Outage {
 
     private static final long TOLERATED = Duration.ofSeconds(3).toNanos();
@@ -17,12 +20,12 @@ public final class Outage {
     private final AtomicLong warnAt = new AtomicLong(Alarm.NEVER);
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-    /** @param work the subject of a sentence */
+    /** @param work a description of the work, used as the subject of log messages */
     public Outage(String work) {
         this(work, "database", SanitizingLogger.named("io.coordination.durable"));
     }
 
-    /** For work that uses another kind of store, and has a logger of its own. */
+    /** Creates an instance for work that uses a different kind of store and has its own logger. */
     public Outage(String work, String store, Logger log) {
         this.work = work;
         this.store = store;
@@ -31,15 +34,15 @@ public final class Outage {
 
     public void failed(Throwable failure, long now) {
         if (warnAt.accumulateAndGet(now + TOLERATED, Math::min) <= now && !hasWarned.getAndSet(true)) {
-            log.warn("{} waits for the {}, and tries again: {}", work, store, failure.toString());
+            log.warn("{} is waiting for the {} and will retry: {}", work, store, failure.toString());
         }
-        log.debug("{} has failed to use the {}", work, store, failure);
+        log.debug("{} failed to use the {}", work, store, failure);
     }
 
     public void succeeded() {
         warnAt.set(Alarm.NEVER);
         if (hasWarned.getAndSet(false)) {
-            log.info("{} works again.", work);
+            log.info("{} has recovered.", work);
         }
     }
 }

@@ -8,8 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs code of users on few threads, although it may block. Before a thread begins a task, it calls another thread for the next one. So quick tasks share
- * threads, and a task that blocks delays no other. Tasks begin in their order.
+ * Runs user callbacks, which may block, on a small pool. Before a thread starts a task, it requests another thread for
+ * the next task. Short tasks therefore share threads, and a blocking task does not delay other tasks. Tasks start in
+ * submission order.
  */
 final class Relay implements Executor {
 
@@ -37,7 +38,7 @@ final class Relay implements Executor {
             threads.execute(this::runNext);
         } catch (RuntimeException | Error refused) {
             isNextCalled.set(false);
-            log.warn("There is no thread for code of the application. It runs on this one.", refused);
+            log.warn("No thread is available for application callbacks. Running them on the calling thread.", refused);
             for (Runnable task = waiting.poll(); task != null; task = waiting.poll()) {
                 task.run();
             }

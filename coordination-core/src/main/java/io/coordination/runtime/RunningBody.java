@@ -3,7 +3,10 @@ package io.coordination.runtime;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The work of the calling thread, from the construction of this object until {@link #leave}. Only meanwhile can others interrupt it. */
+/**
+ * The work of the calling thread, from the creation of this object until {@link #leave}. Other threads can interrupt it
+ * only during that time.
+ */
 public final class RunningBody {
 
     private final Thread thread = Thread.currentThread();
@@ -12,52 +15,52 @@ public final class RunningBody {
     private boolean left;
     private boolean interrupted;
 
-    /** Work that may be interrupted at any time. */
+    /** Creates work that may be interrupted at any time. */
     public RunningBody() {
         this(null, null);
     }
 
     /**
-     * Work that is not interrupted while its thread is shielded.
+     * Creates work that is not interrupted while its thread is shielded.
      *
-     * @param shielded the calling thread; null if it has no shield
-     * @param outer the work of which this is a part; null if there is none
+     * @param shielded the calling thread, or null if it has no shield
+     * @param outer the enclosing work, or null if there is none
      */
     public RunningBody(@Nullable InterruptibleThread shielded, @Nullable RunningBody outer) {
         this.interruptible = shielded == null ? new InterruptibleThread() : shielded;
         this.outer = outer;
     }
 
-    /** {@return the name of the calling thread, or its number if it has none, as virtual threads} */
+    /** {@return the name of the calling thread, or its id if it is unnamed, as virtual threads are} */
     public static String threadName() {
         Thread current = Thread.currentThread();
         String name = current.getName();
         return name.isEmpty() ? "thread-" + current.getId() : name;
     }
 
-    /** {@return the calling thread, for an operator to look at} */
+    /** {@return the calling thread, for diagnostics} */
     public static Thread thread() {
         return Thread.currentThread();
     }
 
-    /** {@return whether the calling thread is the one that does this work} */
+    /** {@return whether the calling thread is the one that runs this work} */
     public boolean isOnCallingThread() {
         return Thread.currentThread() == thread;
     }
 
-    /** {@return the stack of the work, for a log; null after its end} From any thread. */
+    /** {@return the stack trace of the work for logging, or null if it has ended} May be called from any thread. */
     public @Nullable Throwable stack() {
         synchronized (this) {
             if (left) {
                 return null;
             }
-            Throwable stack = new Throwable("No failure, but where the thread is now");
+            Throwable stack = new Throwable("Not a failure: the current stack trace of the thread");
             stack.setStackTrace(thread.getStackTrace());
             return stack;
         }
     }
 
-    /** {@return whether the work has ended, or its thread waits} From any thread. */
+    /** {@return whether the work has ended or its thread is waiting} May be called from any thread. */
     public boolean isIdle() {
         synchronized (this) {
             Thread.State state = thread.getState();
@@ -65,7 +68,10 @@ public final class RunningBody {
         }
     }
 
-    /** {@return whether the thread of this work is in {@link System#exit}, which never returns} From any thread. */
+    /**
+     * {@return whether the thread of this work is in {@link System#exit}, which never returns} May be called from any
+     * thread.
+     */
     public boolean isExiting() {
         return isExiting(thread);
     }
@@ -80,7 +86,7 @@ public final class RunningBody {
                                 && frame.getMethodName().equals("exit"));
     }
 
-    /** Interrupts the work, unless it has ended. From any thread. */
+    /** Interrupts the work, unless it has ended. May be called from any thread. */
     public void interrupt() {
         synchronized (this) {
             if (!left) {
@@ -90,13 +96,16 @@ public final class RunningBody {
         }
     }
 
-    /** Ends the work, on its own thread. Clears an interrupt of this work, but not one of outer work. */
+    /**
+     * Ends the work. Must be called on its own thread. Clears an interrupt meant for this work, but not one meant for
+     * enclosing work.
+     */
     public void leave() {
         if (end()) {
             Thread.interrupted();
             interruptible.forget();
         }
-        // The cleared interrupt may have been one of outer work
+        // The cleared interrupt may have been meant for enclosing work
         for (RunningBody around = outer; around != null; around = around.outer) {
             if (around.isInterrupted()) {
                 around.interrupt();

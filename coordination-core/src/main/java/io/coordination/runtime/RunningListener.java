@@ -3,25 +3,25 @@ package io.coordination.runtime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The call of a listener that every instance makes for a message. Internal.
+ * The invocation of a listener that runs on every instance for a message. For internal use only.
  *
- * @param message the id of the message; its text is the same on all instances
+ * @param message the message id, whose string form is the same on all instances
  */
 public record RunningListener(String name, Object message) {
 
     private static final ThreadLocal<@Nullable RunningListener> CURRENT = new ThreadLocal<>();
 
-    /** {@return the call that this thread is in; null if there is none} */
+    /** {@return the current invocation on this thread, or null if there is none} */
     public static @Nullable RunningListener current() {
         return CURRENT.get();
     }
 
-    /** Makes this the current call of this thread, until {@link #leave}. */
+    /** Makes this the current invocation on this thread, until {@link #leave}. */
     public void enter() {
         CURRENT.set(this);
     }
 
-    /** Ends the current call of this thread, if there is one. */
+    /** Ends the current invocation on this thread, if there is one. */
     public static void leave() {
         CURRENT.set(null);
     }

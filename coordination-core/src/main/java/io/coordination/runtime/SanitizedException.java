@@ -4,12 +4,15 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
 
-/** Replaces in the log an exception whose message could begin a line. It has the class name, message and stack of the original. */
+/**
+ * Replaces, in the log, an exception whose message could forge a log line. It keeps the class name, message and stack
+ * trace of the original.
+ */
 final class SanitizedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** Further causes and suppressed exceptions are left out. */
+    /** Causes and suppressed exceptions beyond this limit are omitted. */
     private static final int MAX_EXCEPTIONS = 100;
 
     private SanitizedException(Throwable original) {
@@ -17,7 +20,10 @@ final class SanitizedException extends RuntimeException {
         setStackTrace(original.getStackTrace());
     }
 
-    /** Returns the exception itself if it is safe, with all its causes and suppressed exceptions. */
+    /**
+     * Returns the exception itself if it and all its causes and suppressed exceptions are safe, and a sanitized copy
+     * otherwise.
+     */
     static Throwable of(Throwable failure) {
         Set<Throwable> copied = Collections.newSetFromMap(new IdentityHashMap<>());
         copied.add(failure);
@@ -40,7 +46,7 @@ final class SanitizedException extends RuntimeException {
         return copy;
     }
 
-    /** Logging libraries print either of the two texts. */
+    /** Checks both {@code toString} and the message, because logging libraries may print either. */
     private static boolean isSafe(Throwable failure) {
         String texts = failure + " " + failure.getMessage();
         return LogText.of(texts).equals(texts);

@@ -13,8 +13,8 @@ import org.slf4j.spi.CallerBoundaryAware;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Applies {@link LogText#of} to the arguments and exceptions of log lines. Safe ones are passed on unchanged. The pattern of a line must
- * be a constant. Ignores markers. Internal.
+ * Applies {@link LogText#of} to the arguments and exceptions of log messages. Safe values are passed on unchanged. The
+ * message pattern must be a constant, and markers are ignored. For internal use only.
  */
 public final class SanitizingLogger extends LegacyAbstractLogger {
 
@@ -27,7 +27,7 @@ public final class SanitizingLogger extends LegacyAbstractLogger {
         this.name = name;
     }
 
-    /** {@return a logger for lines that may have text from another process or from the store} */
+    /** {@return a logger for messages that may contain text from another process or from the store} */
     public static Logger named(String name) {
         return new SanitizingLogger(name);
     }
@@ -59,7 +59,7 @@ public final class SanitizingLogger extends LegacyAbstractLogger {
         return safe.equals(text) ? argument : safe;
     }
 
-    /** The log names the method that has called this class as the source of a line. */
+    /** Makes the log report the caller of this class as the source of a message. */
     @Override
     protected String getFullyQualifiedCallerName() {
         return AbstractLogger.class.getName();

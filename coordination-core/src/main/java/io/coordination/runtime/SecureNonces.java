@@ -5,7 +5,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.function.Supplier;
 
-/** Draws texts that nobody can guess, and that do not repeat: 192 random bits in base64. Safe for any thread. */
+/** Generates unguessable, unique nonces: 192 random bits in Base64. Thread-safe. */
 public final class SecureNonces implements Supplier<String> {
 
     private final SecureRandom random = new SecureRandom();

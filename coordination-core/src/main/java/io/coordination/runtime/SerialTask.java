@@ -8,7 +8,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a task after each request, never twice at once. Requests during a run share the next one. A run that fails is repeated. */
+/**
+ * Runs a task on request, never concurrently with itself. Requests made during a run are coalesced into the next run. A
+ * failed run is retried.
+ */
 public final class SerialTask {
 
     private static final Duration RETRY_AFTER = Duration.ofMillis(250);
@@ -25,7 +28,7 @@ public final class SerialTask {
     private boolean isStopped;
     private long timerAt = Alarm.NEVER;
 
-    /** @param name the subject of a sentence in the log */
+    /** @param name a description of the task, used as the subject of log messages */
     public SerialTask(String name, Runnable task, Executor executor, TimeSource time, Scheduler scheduler) {
         this.task = task;
         this.executor = executor;
@@ -34,7 +37,7 @@ public final class SerialTask {
         this.outage = new Outage(name);
     }
 
-    /** Does not block. */
+    /** Requests a run without blocking. */
     public void request() {
         synchronized (this) {
             isRequested = true;
@@ -53,7 +56,7 @@ public final class SerialTask {
         }
     }
 
-    /** Requests a run after this time, unless an earlier one is planned. */
+    /** Requests a run after the given delay, unless an earlier run is already scheduled. */
     public void requestAfter(Duration pause) {
         long at = time.nanos() + pause.toNanos();
         synchronized (this) {
@@ -106,7 +109,7 @@ public final class SerialTask {
         }
     }
 
-    /** Begins no more runs, until {@link #resume}. Completes when the present one has ended. */
+    /** Starts no further runs until {@link #resume}. The returned future completes when the current run has ended. */
     public CompletableFuture<@Nullable Void> stop() {
         CompletableFuture<@Nullable Void> end;
         synchronized (this) {
@@ -117,7 +120,7 @@ public final class SerialTask {
         return end;
     }
 
-    /** Takes requests again. */
+    /** Starts accepting requests again. */
     public void resume() {
         synchronized (this) {
             isStopped = false;

@@ -10,9 +10,10 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a pure state machine: takes its steps one at a time, gives each the present time, and runs their effects afterwards, in the order of the steps.
+ * Drives a pure state machine: runs its steps one at a time, passes each the current time, and runs their effects
+ * afterwards in step order.
  *
- * <p>Threads: any. Steps must not block.
+ * <p>Thread-safe. Steps must not block.
  */
 public final class Stepper {
 
@@ -24,10 +25,11 @@ public final class Stepper {
     private final ReentrantLock lock = new ReentrantLock();
 
     /**
-     * Takes the ports and the end of each step.
+     * Creates a stepper.
      *
-     * @param shared a timer on the scale of {@code time}; null for one of its own
-     * @param settle does what is due at this moment, and returns the time at which it is to be called again
+     * @param shared a scheduler that uses the time scale of {@code time}, or null to create one
+     * @param settle runs at the end of each step; performs the work that is due, and returns the time at which it must
+     *     be called again
      */
     public Stepper(TimeSource time, @Nullable Scheduler shared, LongUnaryOperator settle) {
         this.time = time;
@@ -40,7 +42,7 @@ public final class Stepper {
         });
     }
 
-    /** {@return the result of a step} The step gets the present time in nanoseconds. */
+    /** {@return the result of running a step} The step receives the current time in nanoseconds. */
     public <T extends @Nullable Object> T take(LongFunction<T> step) {
         T result;
         long due;
@@ -57,7 +59,7 @@ public final class Stepper {
         return result;
     }
 
-    /** Takes a step that returns nothing. */
+    /** Runs a step that has no result. */
     public void act(LongConsumer step) {
         take(now -> {
             step.accept(now);
@@ -65,12 +67,12 @@ public final class Stepper {
         });
     }
 
-    /** Adds an effect of the present step. It runs outside of the lock, after the effects of earlier steps. */
+    /** Adds an effect to the current step. It runs outside the lock, after the effects of earlier steps. */
     public void afterwards(Runnable effect) {
         effects.add(effect);
     }
 
-    /** Stops the steps that come by time alone. */
+    /** Stops the timer-driven steps. */
     public void close() {
         alarm.close();
         if (ownScheduler != null) {

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A scheduler on one daemon thread, which ends a few seconds after the last task. It is a platform thread, so that a crowded pool or a pinned carrier
- * cannot delay the renewal of leases.
+ * A scheduler with one daemon thread, which terminates a few seconds after the last task. It is a platform thread, so
+ * that a saturated pool or a pinned carrier thread cannot delay lease renewals.
  */
 public final class SystemScheduler implements Scheduler {
 
@@ -22,7 +22,7 @@ public final class SystemScheduler implements Scheduler {
     private final TimeSource time;
     private final ScheduledThreadPoolExecutor executor;
 
-    /** Uses the scale of {@code time}. */
+    /** Creates a scheduler that uses the time scale of {@code time}. */
     public SystemScheduler(TimeSource time) {
         this.time = time;
         this.executor = new ScheduledThreadPoolExecutor(1, Workers.daemons(() -> "coordination-timer"));
@@ -47,7 +47,7 @@ public final class SystemScheduler implements Scheduler {
         try {
             task.run();
         } catch (RuntimeException e) {
-            log.error("A scheduled task failed; later ones go on. Please report this as a bug.", e);
+            log.error("A scheduled task failed; later tasks still run. Please report this as a bug.", e);
         }
     }
 

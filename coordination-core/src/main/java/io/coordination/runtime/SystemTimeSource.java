@@ -4,7 +4,7 @@ import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
 import java.time.Instant;
 
-/** The clocks of this machine. Safe for any thread. */
+/** The system clocks. Thread-safe. */
 public final class SystemTimeSource implements TimeSource {
 
     private final long origin = System.nanoTime();

@@ -10,23 +10,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-/** Daemon threads that end a few seconds after their last task. Their names end with a number. */
+/**
+ * Creates executors with daemon threads that terminate a few seconds after their last task. Thread names end with a
+ * number.
+ */
 public final class Workers {
 
     private static final long IDLE_SECONDS = 10;
 
     private Workers() {}
 
-    /** {@return an executor with a thread for each task that runs} The caller bounds their number. */
+    /** {@return an executor with one thread per running task} The caller must bound the number of tasks. */
     public static Executor onDemand(String name) {
         return new ThreadPoolExecutor(
                 0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), numbered(name));
     }
 
     /**
-     * {@return an executor with few threads} It rejects tasks when too many wait.
+     * {@return an executor with a bounded number of threads} It rejects tasks when its queue is full.
      *
-     * @param waiting how many tasks may wait
+     * @param waiting the maximum number of queued tasks
      */
     public static ExecutorService atMost(int threads, int waiting, String name) {
         ThreadPoolExecutor executor = new ThreadPoolExecutor(
@@ -40,7 +43,10 @@ public final class Workers {
         return daemons(() -> name + "-" + number.incrementAndGet());
     }
 
-    /** Threads with the class loader of the calling thread, whichever thread needs the first one. */
+    /**
+     * Creates threads with the calling thread's context class loader, regardless of which thread later triggers their
+     * creation.
+     */
     static ThreadFactory daemons(Supplier<String> names) {
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
         return task -> {

@@ -1,4 +1,4 @@
-/** The only package of core that reads clocks and starts threads. */
+/** The only package in the core module that reads clocks and starts threads. */
 @NullMarked
 package io.coordination.runtime;
 
