@@ -15,13 +15,11 @@ import org.jspecify.annotations.Nullable;
  * calls only the {@link FastPath}. Steps must not run concurrently.
  *
  * <pre>
- * state      meaning                                  transitions
- * IDLE       not requested in this JVM             acquire -> ASKING, or HELD by the fast path
- * ASKING     waiters; one request to the store    granted -> HELD; last waiter gone -> IDLE, request withdrawn
- * HELD       a tenure, its first waiter's grant     released -> HELD by hand-over, ASKING or IDLE, or RESTING; lost ->
- * ASKING, IDLE or RESTING
- * RESTING    only the minimum hold remains          hold passed -> as if released then; shut down -> IDLE, the store
- * keeps the hold
+ * state      meaning                                transitions
+ * IDLE       not requested in this process          acquire -> ASKING, or HELD by the fast path
+ * ASKING     waiters; one request to the store      granted -> HELD; last waiter gone -> IDLE, request withdrawn
+ * HELD       a tenure, its first waiter's grant     released -> HELD by handover; released or lost -> any other state
+ * RESTING    only the minimum hold remains          hold elapsed -> as if released; shutdown -> IDLE, hold stays stored
  * </pre>
  *
  * In every state, releases are retried until the store confirms them or the lease must have expired. See also
