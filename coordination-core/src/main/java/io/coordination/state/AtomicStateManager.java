@@ -4,46 +4,59 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The state of one thing, which changes as its definition says: one transition at a time, whole or not at all.
+ * Manages the state of one entity according to its definition. Transitions are atomic and run one at a time.
  *
- * <p>Threads: any. Requests run in the order in which they came, each on the thread of its caller. A request of an action or a listener runs after the present
- * transition, and its result is {@link TransitionStatus#DEFERRED}. A request of a guard is an error.
+ * <p>Thread-safe. Requests run in arrival order, each on its caller's thread. A request made by an action or a listener
+ * runs after the current transition, and its result is {@link TransitionStatus#DEFERRED}. A request made by a guard is
+ * an error.
  */
 public interface AtomicStateManager<S, E> {
 
-    /** {@return the name of the thing that has this state, for people} */
+    /** {@return the display name of the entity that has this state} */
     String name();
 
     StateDefinition<S, E> definition();
 
-    /** {@return the present state} While actions run, this is the state before them. */
+    /** {@return the current state} While actions are running, this is the state before the transition. */
     S state();
 
-    /** {@return how often the state has changed} */
+    /** {@return the number of times the state has changed} */
     long version();
 
-    /** {@return whether the event leads to a transition now} Asks guards, and changes nothing. A guard that throws counts as no. */
+    /**
+     * {@return whether the event would currently trigger a transition} Evaluates guards without changing anything. A
+     * guard that throws an exception counts as false.
+     */
     boolean canFire(E event);
 
-    /** Runs the transition that the event leads to from the present state. An interrupt ends the wait for its turn. */
+    /**
+     * Runs the transition that the event triggers from the current state. An interrupt ends the wait for earlier
+     * requests.
+     */
     TransitionResult<S> fire(E event) throws InterruptedException;
 
-    /** As {@link #fire}, for the transition to this state. */
+    /** Like {@link #fire}, but runs the transition to the given state. */
     TransitionResult<S> transitionTo(S state) throws InterruptedException;
 
-    /** As {@link #fire}, on another thread. Completes when the result is known, with {@code TIMED_OUT} as soon as the time is up. */
+    /**
+     * Like {@link #fire}, but runs on another thread. The future completes when the result is known, and with
+     * {@code TIMED_OUT} as soon as the timeout expires.
+     */
     CompletableFuture<TransitionResult<S>> fireAsync(E event);
 
-    /** As {@link #transitionTo}, on another thread. */
+    /** Like {@link #transitionTo}, but runs on another thread. */
     CompletableFuture<TransitionResult<S>> transitionToAsync(S state);
 
-    /** {@return how many wait for their turn} */
+    /** {@return the number of waiting requests} */
     int waiting();
 
-    /** {@return the latest requests, the latest last} */
+    /** {@return the most recent requests, oldest first} */
     List<TransitionRecord<S>> history();
 
-    /** Tells a listener of each change from now on. If a shared state changes in a transaction of the caller, it is told after the commit. */
+    /**
+     * Notifies the listener of every subsequent change. If a shared state changes in the caller's transaction, the
+     * listener is notified after the commit.
+     */
     Subscription watch(StateListener<S> listener);
 
     @FunctionalInterface

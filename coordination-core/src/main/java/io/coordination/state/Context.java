@@ -4,11 +4,11 @@ import io.coordination.state.TransitionBuilder.Work;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** @param rollbacks takes what undoes an action */
+/** @param rollbacks collects the rollbacks that actions register */
 record Context<S, E>(String key, S from, S to, @Nullable E event, Consumer<Work<S, E>> rollbacks)
         implements TransitionContext<S, E> {
 
-    /** A context in which nothing can be undone later. */
+    /** Creates a context that does not accept rollbacks. */
     static <S, E> Context<S, E> withoutRollback(String key, S from, S to, @Nullable E event, String reason) {
         return new Context<>(key, from, to, event, rollback -> {
             throw new IllegalStateException(reason);

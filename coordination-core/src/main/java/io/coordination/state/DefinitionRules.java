@@ -10,14 +10,14 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the mistakes in a definition. */
+/** Validates a state definition. */
 final class DefinitionRules {
 
     private DefinitionRules() {}
 
     /**
-     * @param declared transitions by the state that they name
-     * @param all these, and the transitions from any state
+     * @param declared the explicitly declared transitions, by source state
+     * @param all the declared transitions plus the transitions from any state
      */
     static <S, E> List<String> problems(
             @Nullable S initial,
@@ -26,19 +26,17 @@ final class DefinitionRules {
             Map<S, List<Transition<S, E>>> all) {
         List<String> problems = new ArrayList<>();
         if (initial == null) {
-            problems.add("it has no initial state. Name one.");
+            problems.add("it has no initial state. Specify one.");
         }
         declared.forEach((state, transitions) -> {
             if (ends.contains(state) && !transitions.isEmpty()) {
-                problems.add(state + " is an end, and yet " + transitions.size()
-                        + " transitions begin there. Remove them, or do not call it an end.");
+                problems.add(state + " is an end state, but " + transitions.size() + " transitions begin there. Remove them, or do not declare it as an end state.");
             }
         });
         Set<S> reached = initial == null ? all.keySet() : reached(initial, all);
         all.forEach((state, transitions) -> {
             if (isNeverLeft(transitions) && !ends.isEmpty() && !ends.contains(state)) {
-                problems.add(state + " is never left, and is none of the ends " + ends
-                        + ". Call it an end, or add a transition from there.");
+                problems.add(state + " is never left, and is not one of the end states " + ends + ". Declare it as an end state, or add a transition from it.");
             }
             addShadowed(state, transitions, problems);
         });
@@ -53,7 +51,10 @@ final class DefinitionRules {
         return transitions.stream().allMatch(Transition::isInternal);
     }
 
-    /** A transition is never taken if one without conditions, for the same event or to the same state, comes before it. */
+    /**
+     * A transition is unreachable if it is preceded by an unconditional transition for the same event or to the same
+     * state.
+     */
     private static <S, E> void addShadowed(S state, List<Transition<S, E>> transitions, List<String> problems) {
         for (int i = 0; i < transitions.size(); i++) {
             Transition<S, E> later = transitions.get(i);
@@ -62,9 +63,7 @@ final class DefinitionRules {
                             && Objects.equals(earlier.event(), later.event())
                             && (later.event() != null || earlier.to().equals(later.to())))
                     .findFirst()
-                    .ifPresent(earlier -> problems.add("from " + state + ", the transition to " + later.to()
-                            + " is never taken, as the one to " + earlier.to()
-                            + " is asked for in the same way, comes before, and has no conditions."));
+                    .ifPresent(earlier -> problems.add("from " + state + ", the transition to " + later.to() + " is never taken, because the transition to " + earlier.to() + " has the same trigger, is declared earlier, and has no conditions."));
         }
     }
 

@@ -6,7 +6,10 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.stream.IntStream;
 
-/** The latest requests of one thing, in a ring that grows to its limit. One thread adds at a time; any may read, without a lock. */
+/**
+ * The most recent requests of one state machine, in a ring buffer that grows up to its limit. Only one thread may add
+ * at a time; any thread may read without locking.
+ */
 final class History<S> {
 
     private final int limit;
@@ -34,7 +37,7 @@ final class History<S> {
         ring = larger;
     }
 
-    /** The oldest first, without gaps. */
+    /** Returns the entries oldest first, without gaps. */
     List<TransitionRecord<S>> read() {
         AtomicReferenceArray<TransitionRecord<S>> seen = ring;
         List<TransitionRecord<S>> entries = IntStream.range(0, seen.length())

@@ -3,7 +3,7 @@ package io.coordination.state;
 import io.coordination.CoordinationException;
 import java.util.List;
 
-/** A definition of states that cannot work. The message lists all mistakes. */
+/** Thrown when a state definition is invalid. The message lists all problems. */
 public final class InvalidDefinitionException extends CoordinationException {
 
     private static final long serialVersionUID = 1;
@@ -11,7 +11,7 @@ public final class InvalidDefinitionException extends CoordinationException {
     private final List<String> problems;
 
     InvalidDefinitionException(String name, List<String> problems) {
-        super("The states of \"" + name + "\" cannot work:\n- " + String.join("\n- ", problems), null);
+        super("The state definition \"" + name + "\" is invalid:\n- " + String.join("\n- ", problems), null);
         this.problems = List.copyOf(problems);
     }
 

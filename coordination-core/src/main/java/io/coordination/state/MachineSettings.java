@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** The clocks, threads, bounds and observers that the machines of one {@link StateManagers} share. */
+/** The clocks, executors, limits and observers shared by the state machines of one {@link StateManagers}. */
 record MachineSettings(
         TimeSource time,
         Scheduler scheduler,

@@ -1,4 +1,4 @@
 package io.coordination.state;
 
-/** State and version change together. */
+/** A state and its version, which always change together. */
 record Present<S>(S state, long version) {}

@@ -14,22 +14,28 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** The state of one thing in a store that other instances change too. Each write names the version that it replaces. Used under the turn of a machine. */
+/**
+ * The state of one entity in a store that other instances also modify. Each write specifies the version that it
+ * replaces. Used only while holding the state machine's turn.
+ */
 final class SharedState<S, E> {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.state");
 
-    /** A write without an answer is repeated, unless the caller has a transaction. It happens once, as no stamp is expected twice. */
+    /**
+     * A write that gets no response is retried, unless the caller has a transaction. It takes effect at most once,
+     * because a stamp is never reused.
+     */
     private static final int ATTEMPTS = 3;
 
     private static final String NOTHING = "";
 
-    /** Follows the name of the definition in the name of the row {@link #aside}. */
+    /** Appended to the definition name to form the name of the {@link #aside} row. */
     private static final String BEGUN = ", begun";
 
     private static final SecureNonces NONCES = new SecureNonces();
 
-    /** Whether the definition of another instance was not reported yet. */
+    /** Tests whether another instance's definition has not been reported yet. */
     private final Predicate<String> isNews;
 
     private final SharedStateStore store;
@@ -40,14 +46,15 @@ final class SharedState<S, E> {
     private final @Nullable Lease lease;
 
     /**
-     * A second row, which says that actions have begun in a transaction of the caller. It is written outside of that transaction, as the database
-     * rolls the transaction back when the instance dies. Null if the store knows no such transactions, or the definition has nothing to recover.
+     * A second row, which marks that actions have begun in the caller's transaction. It is written outside that
+     * transaction, because the database rolls the transaction back if the instance dies. Null if the store does not
+     * take part in transactions or the definition has no recoveries.
      */
     private final @Nullable SharedState<S, E> aside;
 
     private StoredState known;
 
-    /** Thrown by the store in the transaction of the caller. */
+    /** The exception that the store threw in the caller's transaction. */
     private @Nullable RuntimeException failure;
 
     SharedState(
@@ -83,12 +90,15 @@ final class SharedState<S, E> {
         return store.isInTransaction();
     }
 
-    /** Tells whether the latest write stays: when the transaction of the caller has ended, or at once if there is none. */
+    /**
+     * Reports whether the latest write was committed, either when the caller's transaction ends or immediately if there
+     * is none.
+     */
     void afterTransaction(Consumer<Boolean> stays) {
         store.afterTransaction(stays);
     }
 
-    /** Throws once what the store has thrown in the transaction of the caller. */
+    /** Rethrows, once, the exception that the store threw in the caller's transaction. */
     void throwFailure() {
         RuntimeException thrown = failure;
         failure = null;
@@ -99,7 +109,7 @@ final class SharedState<S, E> {
 
     // ---- reading
 
-    /** Reads the state. Undoes the actions of an instance that has died before it changed the state. */
+    /** Reads the state, and undoes the actions of any instance that died before changing it. */
     Present<S> load() {
         failure = null;
         try {
@@ -133,8 +143,7 @@ final class SharedState<S, E> {
         }
         if (!stored.definition().equals(definition.digest()) && isNews.test(stored.definition())) {
             log.warn(
-                    "{} was changed last by another definition than that of this instance. During an update that is to be expected; else"
-                            + " instances run that do not belong together.",
+                    "{} was last changed by an instance with another definition." + " This is expected during an update; otherwise, incompatible instances are running" + " together.",
                     name());
         }
         return stored;
@@ -149,17 +158,14 @@ final class SharedState<S, E> {
     private S state() {
         S state = names.find(known.state(), known.transition());
         if (state == null) {
-            throw new SharedStateException("The state of " + name() + " is " + LogText.of(known.state())
-                    + ", and its definition has " + definition.states()
-                    + ". Give all instances the same definition; a state"
-                    + " that is to go stays in it until nothing is in it any more.");
+            throw new SharedStateException("The state of " + name() + " is " + LogText.of(known.state()) + ", and its definition has " + definition.states() + ". Give all instances the same definition, and keep an obsolete state in it until no" + " entity is in that state.");
         }
         return state;
     }
 
-    // ---- a transition
+    // ---- transitions
 
-    /** Writes that the actions of a transition begin, if they are to be recovered. */
+    /** Records that the actions of a transition are about to begin, if the transition has a recovery. */
     WriteOutcome begin(Transition<S, E> transition) {
         long version = known.version();
         try {
@@ -186,7 +192,7 @@ final class SharedState<S, E> {
         S to = transition.to();
         StoredState next = with(new Pending(names.label(to), recovery.after()), names.id(nonce(), to));
         WriteOutcome begun = aside != null && store.isInTransaction() ? beginAside(aside, next) : write(next);
-        // Even if it was written, no action has run yet.
+        // Even if the write succeeded, no action has run yet.
         return begun.status() == TransitionStatus.UNKNOWN
                 ? new WriteOutcome(TransitionStatus.REJECTED, begun.cause())
                 : begun;
@@ -198,7 +204,7 @@ final class SharedState<S, E> {
             store.afterTransaction(stays -> {
                 Pending pending = row.known.pending();
                 if (!stays && pending != null) {
-                    // Its time is up at once, so the next request undoes the actions.
+                    // Expire the marker immediately, so that the next request undoes the actions.
                     row.rewrite(new Pending(pending.to(), Duration.ZERO));
                 }
             });
@@ -206,7 +212,10 @@ final class SharedState<S, E> {
         return begun;
     }
 
-    /** The change that an instance has begun; null if there is none. The row {@link #aside} counts until the state has changed. */
+    /**
+     * Returns the change that an instance has begun, or null if there is none. The {@link #aside} row applies until the
+     * state changes.
+     */
     private @Nullable Pending pending() {
         return known.pending() == null && aside != null && aside.known.version() >= known.version()
                 ? aside.known.pending()
@@ -234,7 +243,7 @@ final class SharedState<S, E> {
         WriteOutcome outcome = write(with(pending));
         if (outcome.status() == TransitionStatus.UNKNOWN) {
             log.warn(
-                    "That {} is left alone could not be written: others wait until its time is up.",
+                    "Failed to clear the pending change of {}: other instances must wait until it" + " expires.",
                     name(),
                     outcome.cause());
         }
@@ -242,7 +251,9 @@ final class SharedState<S, E> {
 
     // ---- recovery
 
-    /** Undoes the actions of an instance that has died. Takes over its change first, so that only one instance undoes them. */
+    /**
+     * Undoes the actions of an instance that has died. Claims its change first, so that only one instance undoes them.
+     */
     private void recover(Pending pending) throws Exception {
         S from = state();
         S to = names.find(pending.to(), known.stamp());
@@ -257,22 +268,25 @@ final class SharedState<S, E> {
             return;
         }
         log.warn(
-                "{} was to become {}, but the instance has ended or its transaction was rolled back. It stays {}. {}",
+                "{} was changing to {}, but the instance stopped or its transaction was rolled back." + " It stays {}. {}",
                 name(),
                 pending.to(),
                 from,
                 recovery == null
-                        ? "The definition of this instance has no recovery for this transition: undo it by hand."
-                        : "What was done is undone now.");
+                        ? "The definition of this instance has no recovery for this transition: undo it" + " by hand."
+                        : "Its actions are being undone.");
         if (transition != null && recovery != null) {
             recovery.work()
                     .run(Context.withoutRollback(
-                            key, from, transition.to(), transition.event(), "A recovery action has no rollback."));
+                            key, from, transition.to(), transition.event(), "A recovery action must not register a rollback."));
         }
         leave();
     }
 
-    /** Writes the state first. If the instance was only slow, either its change is refused later, or this write is, and then nothing is undone here. */
+    /**
+     * Writes the state first. If the other instance was merely slow, either its change is rejected later, or this write
+     * is rejected and nothing is undone here.
+     */
     private void recoverAside(SharedState<S, E> row) throws Exception {
         Pending pending = pending();
         if (known.pending() != null || pending == null || !pending.isOver()) {
@@ -287,7 +301,7 @@ final class SharedState<S, E> {
 
     // ---- writing
 
-    /** Finds out what became of the write, also if the store has not answered. */
+    /** Writes the state and determines the outcome, even if the store did not respond. */
     private WriteOutcome write(StoredState next) {
         Exception unanswered = null;
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
@@ -307,7 +321,10 @@ final class SharedState<S, E> {
         return withdraw(next, unanswered);
     }
 
-    /** Writes the present state once more. If that succeeds, the write without an answer never happens: it expects the stamp before. */
+    /**
+     * Rewrites the current state. If that succeeds, the unconfirmed write can never take effect, because it expects the
+     * previous stamp.
+     */
     private WriteOutcome withdraw(StoredState unansweredState, @Nullable Exception unanswered) {
         StoredState present = with(known.pending());
         try {
@@ -322,8 +339,9 @@ final class SharedState<S, E> {
     }
 
     /**
-     * Whether the caller has a transaction. Then the caller gets the exception, and nothing is repeated: the database may have rolled back the
-     * transaction with the failed statement, and the rest would be committed without its beginning.
+     * If the caller has a transaction, stores the exception for the caller and returns true. Nothing is retried in that
+     * case: the database may have rolled back the transaction with the failed statement, and the remainder would be
+     * committed on its own.
      */
     private boolean isOfTheCaller(Exception thrown) {
         if (!store.isInTransaction()) {
@@ -332,8 +350,7 @@ final class SharedState<S, E> {
         failure = thrown instanceof RuntimeException unchecked
                 ? unchecked
                 : new SharedStateException(
-                        "The store has failed in the transaction in which " + name() + " was to change: "
-                                + thrown.getMessage(),
+                        "The store failed in the transaction that was changing " + name() + ": " + thrown.getMessage(),
                         thrown);
         return true;
     }
@@ -345,7 +362,7 @@ final class SharedState<S, E> {
                 : WriteOutcome.CONFLICT;
     }
 
-    /** After a write without an answer: it may have been the one that has changed the state. */
+    /** Determines whether an unconfirmed write is the write that changed the state. */
     private WriteOutcome resolved(StoredState next) throws Exception {
         StoredState stored = store.load(machine, key);
         if (stored != null
@@ -356,7 +373,7 @@ final class SharedState<S, E> {
         }
         return stored != null && stored.version() > next.version()
                 ? new WriteOutcome(
-                        TransitionStatus.UNKNOWN, new SharedStateException("Others have changed " + name() + " since."))
+                        TransitionStatus.UNKNOWN, new SharedStateException("Other instances have changed " + name() + " in the meantime."))
                 : WriteOutcome.CONFLICT;
     }
 

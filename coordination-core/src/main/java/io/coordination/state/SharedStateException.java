@@ -2,7 +2,7 @@ package io.coordination.state;
 
 import io.coordination.CoordinationException;
 
-/** The state of a thing cannot be read. */
+/** Thrown when a shared state cannot be read. */
 public final class SharedStateException extends CoordinationException {
 
     private static final long serialVersionUID = 1L;

@@ -4,38 +4,48 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps states that several instances change. The only thing that decides which change happens.
+ * Stores states that several instances modify. The store alone decides which change wins.
  *
- * <p>Threads: any. Blocking: until the store has answered. Failure: whatever goes wrong is thrown, and what was to be written may be written then.
- * Time: how long something is pending is measured by the clock of the store.
+ * <p>Implementations are thread-safe, and block until the store responds. Any failure is thrown as an exception, in
+ * which case the write may still have taken effect. The age of a pending change is measured by the store's clock.
  */
 public interface SharedStateStore {
 
-    /** Returns the stored state of one thing of this machine; null if there is none. Throws if there is no answer. */
+    /**
+     * Returns the stored state for the given machine and key, or null if there is none. Throws an exception if the
+     * store does not respond.
+     */
     @Nullable
     StoredState load(String machine, String key) throws Exception;
 
     /**
-     * Writes {@code next} in one atomic step, and returns whether it did. It does if the stored stamp is the expected one, empty for nothing, and the
-     * stored token is not larger than that of {@code next}. A token of 0 is always accepted, and does not replace a larger one. Throws if there is no
-     * answer.
+     * Atomically writes {@code next} and returns whether it was written. The write succeeds if the stored stamp equals
+     * the expected stamp, which is empty if nothing is stored, and the stored token is not larger than the token of
+     * {@code next}. A token of 0 is always accepted and does not replace a larger token. Throws an exception if the
+     * store does not respond.
      */
     boolean replace(String machine, String key, String expected, StoredState next) throws Exception;
 
     /**
-     * Whether writes of the calling thread are part of a transaction that its caller commits or rolls back. A call that fails there is not repeated, and
-     * its exception is thrown to the caller.
+     * Whether the calling thread's writes are part of a transaction that the caller commits or rolls back. A call that
+     * fails in such a transaction is not retried, and its exception is thrown to the caller.
      */
     default boolean isInTransaction() {
         return false;
     }
 
-    /** Tells once whether the latest write of the calling thread stays: after the transaction of its caller, or at once if there is none. */
+    /**
+     * Reports, exactly once, whether the calling thread's latest write was committed: after the caller's transaction,
+     * or immediately if there is none.
+     */
     default void afterTransaction(Consumer<Boolean> stays) {
         stays.accept(true);
     }
 
-    /** A store of the same states whose writes stay if the transaction of the caller is rolled back; this store if all of its writes do. */
+    /**
+     * Returns a store for the same states whose writes survive a rollback of the caller's transaction, or this store if
+     * all its writes already do.
+     */
     default SharedStateStore outsideOfTransactions() {
         return this;
     }

@@ -8,16 +8,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes {@link AtomicStateManager}s of things whose state several instances change. The first instance that writes a change wins. The actions of the
- * others are undone, and their result is {@link TransitionStatus#CONFLICT}. Without actions, or with repeatable ones, a request is tried again from
- * the new state.
+ * Creates {@link AtomicStateManager}s for entities whose state is modified by several instances. The first instance to
+ * write a change wins. The actions of the other instances are undone, and their result is
+ * {@link TransitionStatus#CONFLICT}. A request with no actions, or only repeatable actions, is retried from the new
+ * state.
  *
- * <p>{@link AtomicStateManager#state()} is the state after the latest request of this instance. Other instances do not hear of a change: send them a
- * message if they need to.
+ * <p>{@link AtomicStateManager#state()} is the state after this instance's latest request. Other instances are not
+ * notified of a change; send them a message if they need to know.
  *
- * <p>If the store fails in a transaction of the caller, its exception is thrown, and the actions are undone. Roll back, and run the whole again.
+ * <p>If the store fails in the caller's transaction, its exception is thrown and the actions are undone. Roll back and
+ * retry the whole transaction.
  *
- * <p>Threads: any. Blocking: as the store does.
+ * <p>Thread-safe. Methods block if the store blocks.
  */
 public final class SharedStates {
 
@@ -26,7 +28,7 @@ public final class SharedStates {
     private final StateManagers managers;
     private final SharedStateStore store;
 
-    /** Definitions of other instances that were reported. */
+    /** The definitions of other instances that have already been reported. */
     private final Set<String> others = ConcurrentHashMap.newKeySet();
 
     public SharedStates(StateManagers managers, SharedStateStore store) {
@@ -35,18 +37,19 @@ public final class SharedStates {
     }
 
     /**
-     * The thing with this key, which is the same in all instances. It is in its initial state if nothing is stored.
+     * Returns the manager for the entity with the given key, which identifies it on all instances. The entity is in its
+     * initial state if nothing is stored.
      *
-     * @throws SharedStateException if the store does not answer, or has a state that the definition lacks
-     * @throws InvalidDefinitionException if other instances could not tell its states apart
+     * @throws SharedStateException if the store does not respond or contains a state that is not in the definition
+     * @throws InvalidDefinitionException if other instances could not distinguish the definition's states
      */
     public <S, E> AtomicStateManager<S, E> of(StateDefinition<S, E> definition, String key) {
         return machine(definition, key, null);
     }
 
     /**
-     * As {@link #of(StateDefinition, String)}, for a holder of the lock that belongs to it: a change is refused as {@link TransitionStatus#FENCED} if
-     * a later holder has made one, or the lease is lost.
+     * Like {@link #of(StateDefinition, String)}, for the holder of the entity's lock. A change is rejected as
+     * {@link TransitionStatus#FENCED} if a later holder has made a change or the lease is lost.
      */
     public <S, E> AtomicStateManager<S, E> of(StateDefinition<S, E> definition, String key, Lease lease) {
         return machine(definition, key, Objects.requireNonNull(lease, "lease"));
@@ -62,7 +65,7 @@ public final class SharedStates {
         return new StateMachine<>(shared.name(), definition, managers.settings, shared.load(), shared);
     }
 
-    /** Whether it was not reported yet that this definition is in use elsewhere. */
+    /** Whether the use of this definition by another instance has not been reported yet. */
     private boolean isNews(String definition) {
         return others.size() < MOST_OTHERS && others.add(definition);
     }

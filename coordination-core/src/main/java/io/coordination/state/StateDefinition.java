@@ -9,20 +9,22 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The states of something, and how it gets from one to another. Immutable; one serves any number of {@link AtomicStateManager}s.
+ * The states of an entity and the transitions between them. A definition is immutable and can be shared by any number
+ * of {@link AtomicStateManager}s.
  *
  * <pre>{@code
  * StateDefinition<Order, Event> order = StateDefinition.<Order, Event>named("order")
  *         .initial(RESERVED)
  *         .ends(ISSUED, EXPIRED)
- *         .transition(RESERVED, PAID, pay -> pay.on(PAY).when("the card is valid", card::isValid).then("charge", card::charge, card::refund))
+ *         .transition(RESERVED, PAID, pay -> pay.on(PAY).when("the card is valid", card::isValid).then("charge",
+ * card::charge, card::refund))
  *         .transition(RESERVED, EXPIRED, expire -> expire.on(TIME_OUT))
  *         .transition(PAID, ISSUED, issue -> issue.on(PRINT).then("print", printer::print))
  *         .build();
  * }</pre>
  *
- * @param <S> states; values with {@code equals}, such as an enum
- * @param <E> events; an enum, or {@code Void} where states are asked for by themselves
+ * @param <S> the state type, which must implement {@code equals}, such as an enum
+ * @param <E> the event type: an enum, or {@code Void} if target states are requested directly
  */
 public final class StateDefinition<S, E> {
 
@@ -30,7 +32,7 @@ public final class StateDefinition<S, E> {
     private final S initial;
     private final Set<S> ends;
 
-    /** By the state in which they begin, in the order in which they are tried. */
+    /** Keyed by source state, in the order in which they are tried. */
     private final Map<S, List<Transition<S, E>>> transitions;
 
     private final StateNames<S> stored;
@@ -66,7 +68,7 @@ public final class StateDefinition<S, E> {
         return initial;
     }
 
-    /** {@return all states, the initial one first} */
+    /** {@return all states, starting with the initial state} */
     public Set<S> states() {
         return transitions.keySet();
     }
@@ -83,7 +85,7 @@ public final class StateDefinition<S, E> {
         return transitions.getOrDefault(state, List.of());
     }
 
-    /** {@return a diagram, as Mermaid draws it in Markdown} */
+    /** {@return a Mermaid state diagram, for use in Markdown} */
     public String toMermaid() {
         return toMermaid(String::valueOf);
     }
@@ -109,7 +111,7 @@ public final class StateDefinition<S, E> {
         return label.isBlank() ? "" : " : " + plain(label.strip());
     }
 
-    /** Without the characters that have a meaning in Mermaid. */
+    /** Removes the characters that have a special meaning in Mermaid. */
     private static String plain(String text) {
         return text.replaceAll("[:;#\\p{Cntrl}]", " ");
     }

@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Builds a {@link StateDefinition}. Not safe for several threads. */
+/** Builds a {@link StateDefinition}. Not thread-safe. */
 public final class StateDefinitionBuilder<S, E> {
 
     private final String name;
@@ -26,7 +26,7 @@ public final class StateDefinitionBuilder<S, E> {
 
     StateDefinitionBuilder(String name) {
         if (Objects.requireNonNull(name, "name").isBlank()) {
-            throw new IllegalArgumentException("A state definition needs a name.");
+            throw new IllegalArgumentException("The name of a state definition must not be blank.");
         }
         this.name = name;
     }
@@ -36,15 +36,18 @@ public final class StateDefinitionBuilder<S, E> {
         return this;
     }
 
-    /** States that nothing leaves. Without this, the ends are the states from which no transition leads away. */
+    /** Sets the end states, which cannot be left. By default, the end states are those without outgoing transitions. */
     @SafeVarargs
-    @SuppressWarnings("varargs") // only read
+    @SuppressWarnings("varargs") // the array is only read
     public final StateDefinitionBuilder<S, E> ends(S... states) {
         ends.addAll(Arrays.asList(states));
         return this;
     }
 
-    /** A transition from one state to another. An event takes the first of its transitions whose conditions are true. */
+    /**
+     * Adds a transition between two states. An event triggers the first of its transitions whose conditions are all
+     * true.
+     */
     public StateDefinitionBuilder<S, E> transition(S from, S to, UnaryOperator<TransitionBuilder<S, E>> transition) {
         Objects.requireNonNull(to, "to");
         of(Objects.requireNonNull(from, "from"))
@@ -52,21 +55,26 @@ public final class StateDefinitionBuilder<S, E> {
         return this;
     }
 
-    /** As {@link #transition(Object, Object, UnaryOperator)}, without event, conditions and actions. */
+    /** Like {@link #transition(Object, Object, UnaryOperator)}, but without an event, conditions or actions. */
     public StateDefinitionBuilder<S, E> transition(S from, S to) {
         return transition(from, to, plain -> plain);
     }
 
-    /** Something that happens in a state and leaves it as it is. Its actions run, and listeners are not told. */
+    /**
+     * Adds an internal transition, which does not change the state. Its actions run, but listeners are not notified.
+     */
     public StateDefinitionBuilder<S, E> internal(S state, UnaryOperator<TransitionBuilder<S, E>> transition) {
         of(Objects.requireNonNull(state, "state"))
                 .add(transition.apply(new TransitionBuilder<>()).build(state, true));
         return this;
     }
 
-    /** A transition from every state but the ends, {@code to} and {@code except}. Transitions that name their state are tried first. */
+    /**
+     * Adds a transition from every state other than the end states, {@code to} and {@code except}. Transitions with an
+     * explicit source state are tried first.
+     */
     @SafeVarargs
-    @SuppressWarnings("varargs") // only read
+    @SuppressWarnings("varargs") // the array is only read
     public final StateDefinitionBuilder<S, E> transitionFromAny(
             S to, UnaryOperator<TransitionBuilder<S, E>> transition, S... except) {
         Set<S> others = new LinkedHashSet<>(Arrays.asList(except));
@@ -79,7 +87,7 @@ public final class StateDefinitionBuilder<S, E> {
         return declared.computeIfAbsent(state, first -> new ArrayList<>());
     }
 
-    /** Returns the definition, or throws {@link InvalidDefinitionException} with all mistakes. */
+    /** Returns the definition, or throws an {@link InvalidDefinitionException} that lists all problems. */
     public StateDefinition<S, E> build() {
         S begin = initial;
         Map<S, List<Transition<S, E>>> all = all(begin);
@@ -89,7 +97,7 @@ public final class StateDefinitionBuilder<S, E> {
         }
         Map<S, List<Transition<S, E>>> fixed = new LinkedHashMap<>();
         all.forEach((state, transitions) -> fixed.put(state, List.copyOf(transitions)));
-        // In the order in which they were named: it is part of what instances compare
+        // Keep the declaration order, because it is part of the digest that instances compare
         Set<S> inOrder = new LinkedHashSet<>(ends);
         all.forEach((state, transitions) -> {
             if (ends.isEmpty() && DefinitionRules.isNeverLeft(transitions)) {
@@ -100,7 +108,7 @@ public final class StateDefinitionBuilder<S, E> {
                 name, begin, Collections.unmodifiableSet(inOrder), Collections.unmodifiableMap(fixed));
     }
 
-    /** Adds the transitions from any state, and the states that have no transition of their own. */
+    /** Adds the transitions from any state, and the states that have no transitions of their own. */
     private Map<S, List<Transition<S, E>>> all(@Nullable S begin) {
         Map<S, List<Transition<S, E>>> all = new LinkedHashMap<>();
         if (begin != null) {

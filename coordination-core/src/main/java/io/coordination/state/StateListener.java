@@ -1,10 +1,10 @@
 package io.coordination.state;
 
 /**
- * Is told of changes that have happened, in their order.
+ * Notified of completed state changes, in order.
  *
- * <p>Threads: whichever made the change, before the next one. An exception is logged; the state stays changed. It may ask for
- * further transitions, which come after it.
+ * <p>Called on the thread that made the change, before the next change. An exception is logged and does not revert the
+ * change. A listener may request further transitions, which run after it returns.
  */
 @FunctionalInterface
 public interface StateListener<S> {

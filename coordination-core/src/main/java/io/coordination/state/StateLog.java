@@ -3,7 +3,7 @@ package io.coordination.state;
 import io.coordination.runtime.SanitizingLogger;
 import org.slf4j.Logger;
 
-/** Logs each request at DEBUG, and problems that a person has to look at above that. */
+/** Logs each request at DEBUG, and problems that need attention at a higher level. */
 final class StateLog implements StateObserver {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.state");
@@ -22,13 +22,13 @@ final class StateLog implements StateObserver {
                 transition.event(),
                 transition.version(),
                 transition.took(),
-                transition.cause() == null ? "" : ", as " + transition.cause());
+                transition.cause() == null ? "" : ", caused by " + transition.cause());
     }
 
     @Override
     public void notUndone(AtomicStateManager<?, ?> of, TransitionRecord<?> transition, Throwable failure) {
         log.error(
-                "{}: what was done from {} to {} could not be undone, so undo it by hand. The state is {} as before.",
+                "{}: the actions of the transition from {} to {} could not be undone, so undo them by" + " hand. The state is still {}.",
                 of.name(),
                 transition.from(),
                 transition.to(),
@@ -38,6 +38,6 @@ final class StateLog implements StateObserver {
 
     @Override
     public void listenerFailed(AtomicStateManager<?, ?> of, Throwable failure) {
-        log.error("{}: a listener has failed. The state stays changed, and others are told.", of.name(), failure);
+        log.error("{}: a listener failed. The state change stands, and the other listeners are still notified.", of.name(), failure);
     }
 }

@@ -12,13 +12,18 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The state of one thing. Only the thread that has the turn asks guards, runs actions and changes the state. */
+/**
+ * The state of one entity. Only the thread that holds the turn evaluates guards, runs actions and changes the state.
+ */
 final class StateMachine<S, E> implements AtomicStateManager<S, E> {
 
-    /** So many transitions may follow from one request; more are a circle. */
+    /** The maximum number of transitions that may follow from one request. More are treated as a cycle. */
     private static final int MOST_WITHIN = 100;
 
-    /** A request for a shared state is tried from so many states. After that, other instances are always quicker. */
+    /**
+     * The maximum number of states from which a request for a shared state is tried before it yields to the other
+     * instances.
+     */
     private static final int MOST_ATTEMPTS = 4;
 
     private final String name;
@@ -28,25 +33,28 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     /** Null if no other instance changes the state. */
     private final @Nullable SharedState<S, E> shared;
 
-    /** Fair: requests are served in the order in which they came. */
+    /** A fair lock, so that requests are served in arrival order. */
     private final ReentrantLock turn = new ReentrantLock(true);
 
     private final AtomicInteger waiting = new AtomicInteger();
     private volatile Present<S> present;
     private volatile List<StateListener<S>> listeners = List.of();
 
-    /** Made when it is needed, as there may be very many machines. */
+    /** Created lazily, because there may be a very large number of machines. */
     private volatile @Nullable History<S> history;
 
-    /** Requests of actions and listeners, which follow the present one. Used under the turn, as the next two fields. */
+    /**
+     * Requests made by actions and listeners, which run after the current request. Guarded by the turn, as are the next
+     * two fields.
+     */
     private @Nullable Deque<TransitionRequest<S, E>> within;
 
     private long number;
 
-    /** While guards are asked, they may ask for nothing themselves. */
+    /** True while guards are being evaluated, because guards must not request transitions. */
     private boolean isAsking;
 
-    /** Whether a transaction that has changed the state was rolled back: the store has another state. */
+    /** Whether a transaction that changed the state was rolled back, so that the store has a different state. */
     private volatile boolean isStale;
 
     StateMachine(
@@ -183,7 +191,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     }
 
     private boolean awaitTurn() throws InterruptedException {
-        // With a time, unlike tryLock() without one, it does not overtake threads that wait.
+        // Unlike the untimed tryLock(), the timed variant does not overtake waiting threads.
         if (turn.tryLock(0, TimeUnit.NANOSECONDS)) {
             return true;
         }
@@ -197,14 +205,13 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
 
     private void defer(TransitionRequest<S, E> request) {
         if (isAsking) {
-            throw new IllegalStateException("A guard of " + name + " asks for " + request
-                    + ". Guards look, and change nothing: ask for it in an action.");
+            throw new IllegalStateException("A guard of " + name + " requested " + request + ". Guards must not change anything: make the request in an action.");
         }
         within = within == null ? new ArrayDeque<>() : within;
         within.add(request);
     }
 
-    /** Requests of actions and listeners come before those of threads that wait. */
+    /** Runs the requests made by actions and listeners, ahead of any waiting threads. */
     private void followUp() {
         for (int done = 0; within != null && !within.isEmpty(); done++) {
             if (done == MOST_WITHIN) {
@@ -224,24 +231,22 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     }
 
     private void endCircle(Deque<TransitionRequest<S, E>> open) {
-        Throwable circle = new IllegalStateException("Of " + name + ", " + MOST_WITHIN
-                + " transitions have followed from one request, each asked for by the one before. The next would be "
-                + open.element() + ": it goes round in a circle, and ends here.");
-        // A callback of a rejected request may add another one
+        Throwable circle = new IllegalStateException("In " + name + ", " + MOST_WITHIN + " transitions have followed from one request, each requested by the previous transition." + " The next would be " + open.element() + ". This is treated as a cycle and stopped.");
+        // The callback of a rejected request may add another request
         while (!open.isEmpty()) {
             open.remove().complete(result(TransitionStatus.REJECTED, null, circle));
             settings.observers().tell(observer -> observer.listenerFailed(this, circle));
         }
     }
 
-    /** Rejects what was asked for since there were so many requests: the actions that have asked for it are undone. */
+    /** Rejects the deferred requests beyond the given count, because the actions that made them are being undone. */
     private void rejectWithin(int before) {
         while (within != null && within.size() > before) {
             within.removeLast().complete(result(TransitionStatus.REJECTED, null, null));
         }
     }
 
-    // ---- under the turn
+    // ---- while holding the turn
 
     private TransitionResult<S> attempt(TransitionRequest<S, E> request) {
         if (shared != null && isStale) {
@@ -280,7 +285,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         try {
             chosen = choose(request, from.state());
         } catch (Exception | Error failure) {
-            // A guard that fails says neither yes nor no: later ones are not asked.
+            // A failing guard has no result, so later guards are not evaluated.
             return result(TransitionStatus.GUARD_ERROR, request.target, failure);
         } finally {
             isAsking = false;
@@ -311,7 +316,9 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
                 .orElseGet(() -> result(TransitionStatus.NOT_PERMITTED, request.target, null));
     }
 
-    /** Tells of a change as soon as it is known to stay. Takes it back if the transaction of the caller is rolled back. */
+    /**
+     * Announces a change as soon as it is known to be committed. Reverts it if the caller's transaction is rolled back.
+     */
     private void settle(TransitionRecord<S> entry, Present<S> before, Present<S> now) {
         if (shared == null) {
             announce(entry, before, now);
@@ -322,7 +329,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
                 announce(entry, before, now);
             } else {
                 isStale = true;
-                // Of several changes in one transaction the first one is taken back first
+                // If one transaction made several changes, the first change is reverted first
                 present = present.version() > before.version() ? before : present;
             }
         });
@@ -343,7 +350,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         }
     }
 
-    /** Whether another instance has changed the state, so that the request may succeed from the new one. */
+    /** Whether another instance has changed the state, so that the request may succeed from the new state. */
     private boolean isWorthAnother(TransitionRequest<S, E> request, TransitionResult<S> result) {
         return switch (result.status()) {
             case NOT_PERMITTED, GUARD_REJECTED -> hasChangedElsewhere();
@@ -365,7 +372,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     }
 
     private void refresh(SharedState<S, E> from) {
-        // First, as another transaction may be rolled back meanwhile
+        // Reset the flag first, because another transaction may be rolled back during the load
         isStale = false;
         try {
             present = from.load();
@@ -386,7 +393,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         entries.add(entry);
     }
 
-    /** The key of a shared state, the name of any other. */
+    /** Returns the key of a shared state, or the name of a local state. */
     private String key() {
         return shared == null ? name : shared.key();
     }

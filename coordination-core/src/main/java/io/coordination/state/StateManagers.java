@@ -15,7 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Makes {@link AtomicStateManager}s, and has what they share: clocks, threads, bounds, observers. Threads: any. */
+/** Creates {@link AtomicStateManager}s and holds their shared clocks, executors, limits and observers. Thread-safe. */
 public final class StateManagers implements AutoCloseable {
 
     final MachineSettings settings;
@@ -48,16 +48,16 @@ public final class StateManagers implements AutoCloseable {
         return start(definition, definition.name());
     }
 
-    /** Returns a thing in its initial state. The name is for people, such as {@code order 17}. */
+    /** Returns a manager for an entity in its initial state. The name is for display, such as {@code order 17}. */
     public <S, E> AtomicStateManager<S, E> start(StateDefinition<S, E> definition, String name) {
         return resume(definition, name, definition.initial(), 0);
     }
 
     /**
-     * Returns a thing in a stored state, which has changed {@code version} times. The caller makes sure that it is changed only here, and that the
-     * stored state is the latest.
+     * Returns a manager for an entity in a stored state that has changed {@code version} times. The caller must ensure
+     * that the stored state is up to date and is changed only through this manager.
      *
-     * @throws IllegalArgumentException if its definition has no such state
+     * @throws IllegalArgumentException if the definition has no such state
      */
     public <S, E> AtomicStateManager<S, E> resume(
             StateDefinition<S, E> definition, String name, S state, long version) {
@@ -68,7 +68,7 @@ public final class StateManagers implements AutoCloseable {
         return new StateMachine<>(name, definition, settings, new Present<>(state, version), null);
     }
 
-    /** Running transitions go on. Requests that wait, and later ones, are rejected. */
+    /** Rejects waiting and future requests. Running transitions continue. */
     @Override
     public void close() {
         settings.closed().set(true);
@@ -77,7 +77,7 @@ public final class StateManagers implements AutoCloseable {
         }
     }
 
-    /** Builds {@link StateManagers}. Not safe for several threads. */
+    /** Builds {@link StateManagers}. Not thread-safe. */
     public static final class Builder {
 
         private TimeSource time = new SystemTimeSource();
@@ -91,19 +91,19 @@ public final class StateManagers implements AutoCloseable {
 
         Builder() {}
 
-        /** The clocks; a given {@link #scheduler} must use the same. */
+        /** Sets the time source. A custom {@link #scheduler} must use the same time source. */
         public Builder timeSource(TimeSource value) {
             time = Objects.requireNonNull(value, "time");
             return this;
         }
 
-        /** The timer. It is not closed with the managers. */
+        /** Sets the scheduler, which is not closed with the managers. */
         public Builder scheduler(Scheduler value) {
             scheduler = Objects.requireNonNull(value, "scheduler");
             return this;
         }
 
-        /** Where asynchronous requests run; threads of their own by default. */
+        /** Sets the executor for asynchronous requests. By default, they run on dedicated threads. */
         public Builder workers(Executor value) {
             workers = Objects.requireNonNull(value, "workers");
             return this;
@@ -114,34 +114,40 @@ public final class StateManagers implements AutoCloseable {
             return this;
         }
 
-        /** How many requests may wait for one thing at a time; further ones are rejected. Default 1,024. */
+        /**
+         * Sets the maximum number of requests that may wait for one entity. Further requests are rejected. The default
+         * is 1,024.
+         */
         public Builder mostWaiting(int value) {
             if (value < 0) {
-                throw new IllegalArgumentException("mostWaiting is not negative, but was " + value + ".");
+                throw new IllegalArgumentException("mostWaiting must not be negative, but was " + value + ".");
             }
             mostWaiting = value;
             return this;
         }
 
-        /** How long a request waits for its turn before it is rejected. Default 30 s. */
+        /** Sets how long a request waits for its turn before it is rejected. The default is 30 s. */
         public Builder waitAtMost(Duration value) {
             if (Objects.requireNonNull(value, "waitAtMost").isNegative()) {
-                throw new IllegalArgumentException("waitAtMost is not negative, but was " + value + ".");
+                throw new IllegalArgumentException("waitAtMost must not be negative, but was " + value + ".");
             }
             waitAtMost = value;
             return this;
         }
 
-        /** How many requests the history of a thing has. Default 100. */
+        /** Sets the number of requests kept in each entity's history. The default is 100. */
         public Builder history(int value) {
             if (value < 0) {
-                throw new IllegalArgumentException("history is not negative, but was " + value + ".");
+                throw new IllegalArgumentException("history must not be negative, but was " + value + ".");
             }
             history = value;
             return this;
         }
 
-        /** The transactions of callers. Actions in a transaction that is rolled back are undone after its end. */
+        /**
+         * Sets the access to callers' transactions. Actions that ran in a rolled-back transaction are undone after it
+         * ends.
+         */
         public Builder transactions(Transactions value) {
             transactions = Objects.requireNonNull(value, "transactions");
             return this;

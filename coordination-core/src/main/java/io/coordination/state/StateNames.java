@@ -16,15 +16,16 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names of the states of a definition, by which stores and other instances know them.
+ * The names by which stores and other instances identify the states of a definition.
  *
- * <p>The name of a value is the one that it has in code. Its {@code toString} may be a label, which changes with the language, and which two states
- * may share. Instances of the first release compare labels, and its tables have no column for names. So the label is stored, and the id of each write
- * ends with a digest of the name of its state. An id of the first release has no digest: then the label decides.
+ * <p>A value's name is its name in source code. Its {@code toString} may return a label, which can depend on the
+ * language and be shared by two states. Instances of the first release compare labels, and that release's tables have
+ * no column for names. The label is therefore stored, and the id of each write ends with a digest of the state's name.
+ * Ids written by the first release have no digest, so the label is used instead.
  */
 final class StateNames<S> {
 
-    /** At the beginning of an id: 120 bits. With the digest it is as long as in the first release. */
+    /** The random prefix of an id: 120 bits. Together with the digest, an id is as long as in the first release. */
     static final int RANDOM_CHARACTERS = 20;
 
     private static final int DIGEST_CHARACTERS = 12;
@@ -41,8 +42,7 @@ final class StateNames<S> {
             String name = nameOf(state);
             if (name == null) {
                 problems.add(
-                        state + " has no name by which other instances know it. Use an enum or records, or give its"
-                                + " class a toString.");
+                        state + " has no name by which other instances can identify it." + " Use an enum or records, or override toString in its class.");
             } else if (byName.putIfAbsent(name, state) != null) {
                 problems.add("two states are called " + name + ". Give them different names.");
             }
@@ -55,7 +55,7 @@ final class StateNames<S> {
         return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
-    /** Why the states cannot be told apart; empty if they can. */
+    /** Returns the reasons why the states cannot be distinguished, or an empty list if they can. */
     List<String> problems() {
         return problems;
     }
@@ -69,12 +69,12 @@ final class StateNames<S> {
         return random + digests.get(state);
     }
 
-    /** The id of another write that is about the same state. */
+    /** Returns the id for another write of the same state. */
     static String again(String random, String id) {
         return random + id.substring(Math.min(id.length(), RANDOM_CHARACTERS));
     }
 
-    /** The state that a write is about; null if the definition lacks it. */
+    /** Returns the state that a write refers to, or null if it is not in the definition. */
     @Nullable
     S find(String label, String id) {
         S named = first(state -> id.endsWith(String.valueOf(digests.get(state))));
@@ -86,9 +86,9 @@ final class StateNames<S> {
         return digests.keySet().stream().filter(is).findFirst().orElse(null);
     }
 
-    // ---- names in code
+    // ---- source code names
 
-    /** The same in every instance; null if the value has no name. */
+    /** Returns a name that is the same on every instance, or null if the value has no name. */
     static @Nullable String nameOf(Object value) {
         try {
             if (value instanceof Enum<?> constant) {
@@ -103,13 +103,13 @@ final class StateNames<S> {
         }
     }
 
-    /** Whether its {@code toString} says more than where it is in memory. */
+    /** Whether the value's {@code toString} returns more than its class name and identity hash code. */
     private static boolean hasText(Object value) {
         String place = value.getClass().getName() + "@" + Integer.toHexString(System.identityHashCode(value));
         return !place.equals(value.toString());
     }
 
-    /** As a record prints itself that has no {@code toString} of its own. */
+    /** Formats the record like the default {@code toString} of a record. */
     private static @Nullable String nameOfRecord(Object value) throws ReflectiveOperationException {
         StringJoiner name = new StringJoiner(", ", value.getClass().getSimpleName() + "[", "]");
         for (RecordComponent component : value.getClass().getRecordComponents()) {
@@ -124,7 +124,7 @@ final class StateNames<S> {
         return name.toString();
     }
 
-    /** The name of the constant, if its own class declares it. */
+    /** Returns the name of the constant if the value's own class declares it. */
     private static @Nullable String nameOfConstant(Object value) throws ReflectiveOperationException {
         for (Field field : value.getClass().getDeclaredFields()) {
             if (Modifier.isStatic(field.getModifiers()) && field.getType().isInstance(value)) {

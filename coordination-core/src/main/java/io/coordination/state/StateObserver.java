@@ -1,22 +1,29 @@
 package io.coordination.state;
 
 /**
- * Learns what happens to all that one {@link StateManagers} has: for metrics, events. Does nothing by default.
+ * Observes all state managers created by one {@link StateManagers}, for example for metrics and events. All methods do
+ * nothing by default.
  *
- * <p>Threads: any. Must not block and not throw.
+ * <p>May be called on any thread. Implementations must not block or throw exceptions.
  */
 public interface StateObserver {
 
-    /** A request is about to run. Called on the thread on which it runs and ends. */
+    /** Called when a request is about to run, on the thread that runs and completes it. */
     default void began(AtomicStateManager<?, ?> of) {}
 
-    /** A request has ended. The transaction of the caller may still be rolled back, and a change of a shared state with it: see {@link #changed}. */
+    /**
+     * Called when a request has completed. The caller's transaction may still be rolled back, which also reverts a
+     * change to a shared state; see {@link #changed}.
+     */
     default void ended(AtomicStateManager<?, ?> of, TransitionRecord<?> transition) {}
 
-    /** A state has changed for good. After a change of a shared state in a transaction of the caller, this comes after the commit. */
+    /**
+     * Called when a state change is final. For a shared state changed in the caller's transaction, this is after the
+     * commit.
+     */
     default void changed(AtomicStateManager<?, ?> of, TransitionRecord<?> transition) {}
 
-    /** An action could not be undone. A person has to look at it. */
+    /** Called when an action could not be undone and needs manual intervention. */
     default void notUndone(AtomicStateManager<?, ?> of, TransitionRecord<?> transition, Throwable failure) {}
 
     default void listenerFailed(AtomicStateManager<?, ?> of, Throwable failure) {}

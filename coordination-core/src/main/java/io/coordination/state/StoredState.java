@@ -5,15 +5,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shared state as its store keeps it.
+ * A shared state as persisted in its store.
  *
- * @param state as text
- * @param version how often it has changed
- * @param token the largest fencing token under which it was changed; 0 if none was
- * @param transition the id of the change that led to this version
- * @param stamp another one after each write: who writes says which one is to be there
- * @param definition a digest of the definition by which it was changed
- * @param pending what an instance is about to do; null if nothing
+ * @param state the state as text
+ * @param version the number of times the state has changed
+ * @param token the largest fencing token under which it was changed; 0 if there is none
+ * @param transition the id of the change that produced this version
+ * @param stamp a value that changes with each write; a writer specifies the stamp it expects
+ * @param definition a digest of the definition used for the change
+ * @param pending the change that an instance has begun; null if there is none
  */
 public record StoredState(
         String state,
@@ -29,7 +29,7 @@ public record StoredState(
         Objects.requireNonNull(stamp, "stamp");
     }
 
-    /** A change whose actions have begun. If the time that is left is not positive, the instance that began them counts as dead. */
+    /** A change whose actions have begun. If no time is left, the instance that began them is considered dead. */
     public record Pending(String to, Duration left) {
 
         boolean isOver() {

@@ -5,13 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A way from a state to another one, or to itself.
+ * A transition from one state to another, or to the same state.
  *
- * @param event null if only a request for the target state takes it
- * @param timeout for all actions together; null if they may take any time
- * @param isRepeatable whether the actions may run again when another instance was first
- * @param recovery undoes the actions of an instance that has died; null if nothing does
- * @param isInternal whether the state stays, and listeners are not told
+ * @param event the triggering event; null if the transition is triggered only by requesting its target state
+ * @param timeout the total timeout for all actions; null for no limit
+ * @param isRepeatable whether the actions may run again after a conflict with another instance
+ * @param recovery undoes the actions of an instance that has died; null if there is no recovery
+ * @param isInternal whether the state stays the same and listeners are not notified
  */
 record Transition<S, E>(
         S to,
@@ -23,7 +23,7 @@ record Transition<S, E>(
         @Nullable Recovery<S, E> recovery,
         boolean isInternal) {
 
-    /** An instance whose actions take longer than {@code after} counts as dead. */
+    /** An instance whose actions take longer than {@code after} is considered dead. */
     record Recovery<S, E>(Duration after, TransitionBuilder.Work<S, E> work) {}
 
     record Condition<S, E>(String name, TransitionBuilder.Guard<S, E> guard) {}

@@ -13,7 +13,10 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** One attempt at a chosen transition: its actions, the write to the store, or the rollback. On one thread, but for the time-out. */
+/**
+ * One attempt at a chosen transition: its actions, the write to the store, and the rollback if needed. Runs on a single
+ * thread, except for the timeout.
+ */
 final class TransitionAttempt<S, E> {
 
     private final AtomicStateManager<S, E> machine;
@@ -22,7 +25,7 @@ final class TransitionAttempt<S, E> {
     private final TransitionRequest<S, E> request;
     private final Present<S> from;
 
-    /** The rollbacks of the actions, the latest first. Made when there is one. */
+    /** The rollbacks of the actions, most recent first. Created lazily. */
     private @Nullable Deque<Work<S, E>> rollbacks;
 
     private @Nullable Transition<S, E> begun;
@@ -40,7 +43,7 @@ final class TransitionAttempt<S, E> {
         this.from = from;
     }
 
-    /** The caller changes its own state if the result is {@link TransitionStatus#COMMITTED}. */
+    /** The caller updates its own state if the result is {@link TransitionStatus#COMMITTED}. */
     TransitionResult<S> run(Transition<S, E> transition, String key) {
         WriteOutcome beginning =
                 shared == null || transition.isInternal() ? WriteOutcome.WRITTEN : shared.begin(transition);
@@ -64,7 +67,7 @@ final class TransitionAttempt<S, E> {
                         null,
                         List.of());
             }
-            // A change that may have been written keeps what its actions did.
+            // Do not undo the actions if the change may have been written.
             boolean isUnknown = change.status() == TransitionStatus.UNKNOWN;
             return result(change.status(), transition, change.cause(), isUnknown ? List.of() : undo(context));
         }
@@ -84,7 +87,7 @@ final class TransitionAttempt<S, E> {
         return new TransitionResult<>(status, from.state(), to.to(), version, cause, notUndone);
     }
 
-    /** Returns what an action has thrown; null if all are done. */
+    /** Returns the exception thrown by an action, or null if all actions completed. */
     private @Nullable Throwable act(
             Transition<S, E> transition, Context<S, E> context, AtomicReference<@Nullable TransitionStatus> end) {
         if (transition.actions().isEmpty()) {
@@ -141,7 +144,10 @@ final class TransitionAttempt<S, E> {
         }
     }
 
-    /** Returns what could not be undone. A rollback within a transaction waits for its end: it would be rolled back itself. */
+    /**
+     * Returns the rollback failures. Inside a transaction, the rollback is deferred until the transaction ends, because
+     * it would otherwise be rolled back itself.
+     */
     private List<Throwable> undo(Context<S, E> context) {
         return rollbacks != null && settings.transactions().join(stays -> undoLater(context)) != null
                 ? List.of()
@@ -162,7 +168,7 @@ final class TransitionAttempt<S, E> {
     private List<Throwable> undoNow(Context<S, E> context) {
         List<Throwable> notUndone = new ArrayList<>();
         Runnable putBack = settings.transactions().leaveEnded();
-        // An interrupt of the caller stops actions, and not their rollback.
+        // Interrupting the caller stops actions, but not their rollback.
         InterruptibleThread shield = new InterruptibleThread();
         shield.shield();
         try {

@@ -21,39 +21,48 @@ public final class TransitionBuilder<S, E> {
 
     TransitionBuilder() {}
 
-    /** A condition of a transition. It changes nothing, and may be asked at any time. An exception is an error, and not a no. */
+    /**
+     * A condition of a transition. It must have no side effects and may be evaluated at any time. An exception is
+     * treated as an error, not as false.
+     */
     @FunctionalInterface
     public interface Guard<S, E> {
-        /** Returns whether the condition is true. If it throws, the transition fails. */
+        /** Returns whether the condition is true. If this method throws an exception, the transition fails. */
         boolean allows(TransitionContext<S, E> context) throws Exception;
     }
 
-    /** Does something, or undoes it. */
+    /** An action or its rollback. */
     @FunctionalInterface
     public interface Work<S, E> {
-        /** Does the work. If it throws, the actions before it are undone. */
+        /** Performs the work. If this method throws an exception, the preceding actions are undone. */
         void run(TransitionContext<S, E> context) throws Exception;
     }
 
-    /** The event that leads to this transition. Without one, a request names the target state. */
+    /**
+     * Sets the event that triggers this transition. Without an event, the transition is triggered by requesting its
+     * target state.
+     */
     public TransitionBuilder<S, E> on(E value) {
         event = Objects.requireNonNull(value, "event");
         return this;
     }
 
-    /** Adds a condition. The name says for people what has to be true. */
+    /** Adds a condition. The name is a human-readable description of what must be true. */
     public TransitionBuilder<S, E> when(String name, Guard<S, E> guard) {
         conditions.add(new Condition<>(Objects.requireNonNull(name, "name"), Objects.requireNonNull(guard, "guard")));
         return this;
     }
 
-    /** Adds an action, which runs before the state changes. If it throws, the state stays, and the actions before it are undone. */
+    /**
+     * Adds an action, which runs before the state changes. If it throws an exception, the state is unchanged and the
+     * preceding actions are undone.
+     */
     public TransitionBuilder<S, E> then(String name, Work<S, E> work) {
         actions.add(new Action<>(Objects.requireNonNull(name, "name"), Objects.requireNonNull(work, "work"), null));
         return this;
     }
 
-    /** Adds an action, and its rollback, which runs if a later action fails or the time is up. */
+    /** Adds an action with a rollback, which runs if a later action fails or the timeout expires. */
     public TransitionBuilder<S, E> then(String name, Work<S, E> work, Work<S, E> rollback) {
         actions.add(new Action<>(
                 Objects.requireNonNull(name, "name"),
@@ -62,25 +71,33 @@ public final class TransitionBuilder<S, E> {
         return this;
     }
 
-    /** How long all actions may take together; more than zero. Then they are interrupted, and undone. */
+    /**
+     * Sets the total timeout for all actions, which must be positive. When it expires, the actions are interrupted and
+     * undone.
+     */
     public TransitionBuilder<S, E> within(Duration value) {
         if (Objects.requireNonNull(value, "timeout").isNegative() || value.isZero()) {
-            throw new IllegalArgumentException("A transition takes longer than zero, but was to take " + value + ".");
+            throw new IllegalArgumentException("The timeout of a transition must be longer than zero, but was " + value + ".");
         }
         timeout = value;
         return this;
     }
 
-    /** For a {@linkplain SharedStates shared} state: if another instance was first, the actions may run again after their rollback. */
+    /**
+     * For a {@linkplain SharedStates shared} state, allows the actions to run again after their rollback if another
+     * instance changed the state first.
+     */
     public TransitionBuilder<S, E> repeatable() {
         isRepeatable = true;
         return this;
     }
 
     /**
-     * For a {@linkplain SharedStates shared} state: undoes the actions of an instance that has died within {@code after}, before the state changed.
-     * The next request runs this. It costs a write before the actions, and until the time is up no other instance changes the state. An instance that
-     * was only slow undoes its actions as well, so both check first whether there is anything to undo.
+     * For a {@linkplain SharedStates shared} state, sets the work that undoes the actions of an instance that died
+     * before changing the state. The first request after {@code after} has elapsed runs it. This costs an extra write
+     * before the actions, and no other instance can change the state until that time has elapsed. An instance that was
+     * merely slow also undoes its actions, so both the recovery and the rollbacks must first check whether there is
+     * anything to undo.
      */
     public TransitionBuilder<S, E> recover(Duration after, Work<S, E> work) {
         if (Objects.requireNonNull(after, "after").isNegative() || after.isZero()) {

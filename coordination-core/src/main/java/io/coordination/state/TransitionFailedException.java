@@ -2,12 +2,12 @@ package io.coordination.state;
 
 import io.coordination.CoordinationException;
 
-/** A transition did not happen. The cause is the exception of an action or a guard, if there is one. */
+/** Thrown when a transition did not happen. The cause is the exception thrown by an action or a guard, if any. */
 public final class TransitionFailedException extends CoordinationException {
 
     private static final long serialVersionUID = 1;
 
-    private static final String UNDONE = " Those of its actions that have a rollback are undone.";
+    private static final String UNDONE = " Actions that have a rollback are undone.";
 
     private final transient TransitionResult<?> result;
 
@@ -25,22 +25,21 @@ public final class TransitionFailedException extends CoordinationException {
 
     private static String inWords(TransitionResult<?> result) {
         return switch (result.status()) {
-            case NOT_PERMITTED -> "nothing leads there. Ask canFire, or add a transition.";
+            case NOT_PERMITTED -> "there is no such transition. Check canFire first, or add a transition.";
             case GUARD_REJECTED -> "a condition is not true.";
             case GUARD_ERROR -> "a guard threw an exception.";
-            case ACTION_FAILED -> "an action has failed." + UNDONE;
+            case ACTION_FAILED -> "an action failed." + UNDONE;
             case TIMED_OUT -> "its actions took too long." + UNDONE;
-            case CONFLICT -> "another instance was first." + UNDONE + " Look at the state that is there now.";
-            case FENCED -> "the lease is over, or a later holder of the lock was first." + UNDONE;
+            case CONFLICT -> "another instance changed the state first." + UNDONE + " Check the current state.";
+            case FENCED -> "the lease has ended, or a later holder of the lock changed the state first." + UNDONE;
             case UNKNOWN ->
-                "the store did not say whether it was written. What was done is not undone: look at the state, and then at"
-                        + " what belongs to it.";
+                "the store did not confirm whether the change was written." + " The actions are not undone: check the state and the effects of the actions.";
             case REJECTED ->
                 result.cause() == null
-                        ? "too many others were before it, or for too long."
-                        : "it was refused, and the cause says why." + UNDONE;
-            case DEFERRED -> "it was asked for within another transition, and is done after that one.";
-            case COMMITTED, INTERNAL -> "it has happened.";
+                        ? "too many requests were waiting, or the wait timed out."
+                        : "the request was rejected; see the cause." + UNDONE;
+            case DEFERRED -> "it was requested within another transition, and runs after that transition.";
+            case COMMITTED, INTERNAL -> "the transition succeeded.";
         };
     }
 }

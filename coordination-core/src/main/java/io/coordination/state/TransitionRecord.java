@@ -5,13 +5,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request in the history of a thing, failed ones included.
+ * One request in the history of an entity, whether it succeeded or failed.
  *
  * @param to the requested state; null if no transition was found
- * @param event as text; null if the request named the target state
- * @param version of the state afterwards
- * @param took the time of its conditions, actions and rollbacks
- * @param cause class and message of an exception; null if there was none
+ * @param event the event as text; null if the request specified the target state
+ * @param version the version of the state after the request
+ * @param took the time spent in its conditions, actions and rollbacks
+ * @param cause the class and message of the exception; null if there was none
  */
 public record TransitionRecord<S>(
         long number,

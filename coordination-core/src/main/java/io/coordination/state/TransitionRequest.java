@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A request for a transition, by an event or by its target state. */
+/** A request for a transition, identified by an event or by its target state. */
 final class TransitionRequest<S, E> {
 
     final @Nullable E event;
@@ -17,13 +17,16 @@ final class TransitionRequest<S, E> {
     /** Null if the caller waits for the result on its own thread. */
     private final @Nullable CompletableFuture<TransitionResult<S>> result;
 
-    /** When its first guard or action began; -1 if none did. Without them it takes no time worth a look at the clock. */
+    /**
+     * When the first guard or action began, or -1 if none did. Without guards or actions, the request is too fast to be
+     * worth timing.
+     */
     private long calledAt = -1;
 
-    /** Whether it can be tried again from another state: no action has run that may not be repeated. */
+    /** Whether the request can be retried from another state, because no non-repeatable action has run. */
     boolean isRepeatable = true;
 
-    /** Present as soon as the request is in the history. */
+    /** Set as soon as the request has been added to the history. */
     @Nullable
     TransitionRecord<S> record;
 
@@ -42,7 +45,10 @@ final class TransitionRequest<S, E> {
         }
     }
 
-    /** The first transition for this request whose conditions are true; null if there is none. Throws what a guard throws. */
+    /**
+     * Returns the first matching transition whose conditions are true, or null if there is none. Propagates any
+     * exception thrown by a guard.
+     */
     @Nullable
     Transition<S, E> choose(List<Transition<S, E>> transitions, String name, String key, S from, TimeSource time)
             throws Exception {
@@ -59,7 +65,7 @@ final class TransitionRequest<S, E> {
             throws Exception {
         noteCall(time);
         TransitionContext<S, E> context = Context.withoutRollback(
-                key, from, transition.to(), event, "A guard of " + name + " does nothing that could be undone.");
+                key, from, transition.to(), event, "A guard of " + name + " must not register a rollback.");
         for (Transition.Condition<S, E> condition : transition.conditions()) {
             if (!condition.guard().allows(context)) {
                 return false;
@@ -74,7 +80,7 @@ final class TransitionRequest<S, E> {
                 : !transition.isInternal() && transition.to().equals(target);
     }
 
-    /** Returns the entry for the history. The request has begun at {@code micros} on the wall clock. */
+    /** Returns the history entry. {@code micros} is the wall-clock time at which the request began. */
     TransitionRecord<S> end(long number, TransitionResult<S> outcome, long micros, TimeSource time) {
         record = new TransitionRecord<>(
                 number,

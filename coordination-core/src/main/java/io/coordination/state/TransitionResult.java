@@ -4,13 +4,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outcome of one request. Other requests may have changed the state since.
+ * The outcome of one request. Other requests may have changed the state since then.
  *
  * @param to the requested state; null if no transition was found
- * @param version how often the state has changed
- * @param cause null if nothing was thrown
- * @param rollbackFailures what could not be undone; a person has to look at it. After a transaction of the caller, {@link StateObserver#notUndone}
- *     tells it instead
+ * @param version the number of times the state has changed
+ * @param cause the exception; null if none was thrown
+ * @param rollbackFailures the failures of rollbacks, which need manual intervention. Rollbacks that run after the
+ *     caller's transaction report to {@link StateObserver#notUndone} instead
  */
 public record TransitionResult<S>(
         TransitionStatus status,
@@ -24,12 +24,12 @@ public record TransitionResult<S>(
         rollbackFailures = List.copyOf(rollbackFailures);
     }
 
-    /** {@return whether what was asked for has happened} */
+    /** {@return whether the requested transition happened} */
     public boolean isDone() {
         return status == TransitionStatus.COMMITTED || status == TransitionStatus.INTERNAL;
     }
 
-    /** Returns this, or throws {@link TransitionFailedException} if it is not {@linkplain #isDone() done}. */
+    /** Returns this result, or throws {@link TransitionFailedException} if it is not {@linkplain #isDone() done}. */
     public TransitionResult<S> orThrow() {
         if (!isDone()) {
             throw new TransitionFailedException(this);

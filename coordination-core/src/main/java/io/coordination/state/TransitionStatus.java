@@ -4,26 +4,32 @@ package io.coordination.state;
 public enum TransitionStatus {
     /** The state has changed. */
     COMMITTED,
-    /** Its actions have run, and the state stays, as defined. */
+    /** The actions of an internal transition have run, and the state is unchanged. */
     INTERNAL,
-    /** No transition leads from the present state to the requested one. */
+    /** No transition leads from the current state to the requested state. */
     NOT_PERMITTED,
     /** A condition of the transition is not true. */
     GUARD_REJECTED,
-    /** A guard has thrown, so a condition is not known. */
+    /** A guard threw an exception, so a condition could not be evaluated. */
     GUARD_ERROR,
-    /** An action has failed. The actions before it are undone. */
+    /** An action failed. The preceding actions are undone. */
     ACTION_FAILED,
-    /** The actions took too long, and are undone. */
+    /** The actions timed out and are undone. */
     TIMED_OUT,
     /** Another instance has changed the shared state first. The actions are undone. */
     CONFLICT,
     /** A later holder of the lock has changed the shared state, or the lease is lost. The actions are undone. */
     FENCED,
-    /** The store has not said whether it wrote the change of the shared state. The actions are not undone: a person has to look at it. */
+    /**
+     * The store did not confirm whether it wrote the change to the shared state. The actions are not undone, and manual
+     * intervention is needed.
+     */
     UNKNOWN,
-    /** The request had to wait too long, too many requests waited, the managers are closed, or the store has failed. The actions are undone. */
+    /**
+     * The request waited too long, too many requests were waiting, the managers are closed, or the store failed. The
+     * actions are undone.
+     */
     REJECTED,
-    /** The request came from an action or a listener, and runs when that one has ended. */
+    /** The request was made by an action or a listener, and runs after the current transition. */
     DEFERRED
 }

@@ -1,6 +1,6 @@
 /**
- * State that changes atomically: a {@link io.coordination.state.StateDefinition} says what may happen, and an {@link
- * io.coordination.state.AtomicStateManager} has it happen, or undone.
+ * Atomic state machines. A {@link io.coordination.state.StateDefinition} declares the allowed transitions, and an
+ * {@link io.coordination.state.AtomicStateManager} runs them or rolls them back.
  */
 @NullMarked
 package io.coordination.state;
