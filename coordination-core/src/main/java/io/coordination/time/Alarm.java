@@ -5,10 +5,13 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** One timer for many tasks. It is set only if something is due earlier than before. An unnecessary ring costs one call of {@code onRing}. */
+/**
+ * One timer shared by many tasks. It is rescheduled only if something becomes due earlier than before. An unnecessary
+ * ring costs only one call of {@code onRing}.
+ */
 public final class Alarm {
 
-    /** Later than every other time. */
+    /** A time that is later than any other. */
     public static final long NEVER = Long.MAX_VALUE;
 
     private final Scheduler scheduler;
@@ -18,18 +21,21 @@ public final class Alarm {
     private Scheduler.@Nullable Scheduled scheduled;
     private boolean closed;
 
-    /** {@return the end of a time limit that begins at {@code nanos}; {@link #NEVER} if the limit is null} */
+    /** {@return the end of a time limit that starts at {@code nanos}, or {@link #NEVER} if the limit is null} */
     public static long after(long nanos, @Nullable Duration limit) {
         return limit == null ? NEVER : nanos + limit.toNanos();
     }
 
-    /** {@code onRing} does what is due, without blocking, and returns the time of the next ring. */
+    /**
+     * Creates an alarm. {@code onRing} must perform the due work without blocking, and return the time of the next
+     * ring.
+     */
     public Alarm(Scheduler scheduler, LongSupplier onRing) {
         this.scheduler = scheduler;
         this.onRing = onRing;
     }
 
-    /** Rings at a moment on the scale of the scheduler, or earlier if it was set so. */
+    /** Ensures that the alarm rings no later than the given time on the scheduler's clock. */
     public void ringNoLaterThan(long nanos) {
         if (nanos >= setFor) {
             return;
@@ -48,7 +54,7 @@ public final class Alarm {
         }
     }
 
-    /** Stops the timer for good. */
+    /** Stops the timer permanently. */
     public void close() {
         lock.lock();
         try {

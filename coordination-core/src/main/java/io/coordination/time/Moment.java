@@ -3,14 +3,15 @@ package io.coordination.time;
 /**
  * One reading of both clocks of this machine.
  *
- * @param nanos nanoseconds of the monotonic clock since the time source was made; not negative, never falls
- * @param micros microseconds of the wall clock since 1970; may be stepped in either direction
+ * @param nanos the monotonic clock, in nanoseconds since the time source was created; never negative and never
+ *     decreasing
+ * @param micros the wall clock, in microseconds since 1970; may jump in either direction
  */
 public record Moment(long nanos, long micros) {
 
     /**
-     * {@return nanoseconds since {@code earlier}, by the clock that says more} The monotonic clock may stand still while the machine is suspended. The wall clock may be stepped
-     * backwards.
+     * {@return the nanoseconds since {@code earlier}, according to whichever clock has advanced more} The monotonic
+     * clock may stop while the machine is suspended, and the wall clock may be set back.
      *
      * @param earlier another moment of the same process
      */

@@ -1,10 +1,11 @@
 package io.coordination.time;
 
 /**
- * Runs tasks at a moment of the monotonic clock.
+ * Runs tasks at a given time of the monotonic clock.
  *
- * <p>Threads: called from any thread; tasks run on the scheduler's own thread, one after another. Blocking: neither side
- * blocks. Failure: an exception of a task is reported and does not stop later tasks. Time: a task may run late, never early.
+ * <p>The methods may be called from any thread, and tasks run sequentially on the scheduler's own thread. Neither the
+ * methods nor the tasks may block. An exception thrown by a task is reported and does not affect later tasks. A task
+ * may run late, but never early.
  */
 public interface Scheduler extends AutoCloseable {
 
@@ -12,12 +13,12 @@ public interface Scheduler extends AutoCloseable {
      * Runs {@code task} once.
      *
      * @param nanos the earliest time, on the scale of {@link Moment#nanos()}
-     * @param task must not block
-     * @return cancels the task if it has not begun
+     * @param task the task, which must not block
+     * @return a handle that cancels the task if it has not started
      */
     Scheduled at(long nanos, Runnable task);
 
-    /** Drops what is scheduled and lets the thread go. Idempotent. */
+    /** Discards the scheduled tasks and releases the thread. Idempotent. */
     @Override
     void close();
 
@@ -25,7 +26,7 @@ public interface Scheduler extends AutoCloseable {
     @FunctionalInterface
     interface Scheduled {
 
-        /** Keeps the task from running unless it has begun. Idempotent. */
+        /** Cancels the task unless it has already started. Idempotent. */
         void cancel();
     }
 }

@@ -1,22 +1,22 @@
 package io.coordination.time;
 
 /**
- * The port of the clocks. Protocols read no other clock, so that a test can set the time.
+ * Provides the clocks. Protocols read no other clock, so that tests can control the time.
  *
- * <p>Threads: called from any thread at any time. Blocking: never. Failure: never.
+ * <p>Implementations must be thread-safe, and must not block or fail.
  */
 @FunctionalInterface
 public interface TimeSource {
 
-    /** {@return the present time by both clocks} */
+    /** {@return the current time on both clocks} */
     Moment now();
 
-    /** {@return the nanoseconds of {@link #now()}} May be quicker. */
+    /** {@return the nanoseconds of {@link #now()}} May be faster than calling that method. */
     default long nanos() {
         return now().nanos();
     }
 
-    /** {@return the microseconds of {@link #now()}} May be quicker. */
+    /** {@return the microseconds of {@link #now()}} May be faster than calling that method. */
     default long micros() {
         return now().micros();
     }

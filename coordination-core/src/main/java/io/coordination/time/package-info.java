@@ -1,4 +1,7 @@
-/** Time as an argument: readings of the clocks, the hybrid clock that orders, and the ports through which time comes in. */
+/**
+ * Time abstractions: clock readings, the hybrid clock used for ordering, and the interfaces that supply time and
+ * scheduling.
+ */
 @NullMarked
 package io.coordination.time;
 

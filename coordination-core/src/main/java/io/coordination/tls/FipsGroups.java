@@ -7,7 +7,10 @@ import java.security.Key;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Excludes the groups of the key exchange that FIPS does not allow. Java 17 has no other way to choose groups for one engine. */
+/**
+ * Excludes the key exchange groups that FIPS does not allow. Java 17 offers no other way to select groups for a single
+ * engine.
+ */
 final class FipsGroups implements AlgorithmConstraints {
     private static final Set<String> EXCLUDED = Set.of("x25519", "x448");
 

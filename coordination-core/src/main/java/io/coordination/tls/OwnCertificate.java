@@ -9,7 +9,10 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/** Presents the one certificate of this process. A key store would have to export the key, which FIPS mode may forbid. */
+/**
+ * Presents the single certificate of this process. Using a key store would require exporting the key, which FIPS mode
+ * may forbid.
+ */
 final class OwnCertificate extends X509ExtendedKeyManager {
     private static final String ALIAS = "coordination";
 

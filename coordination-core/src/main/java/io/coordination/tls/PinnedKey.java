@@ -11,7 +11,9 @@ import java.util.Base64;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Trusts one public key, and no authority. TLS itself checks that the other end has the private key. */
+/**
+ * Trusts a single public key and no certificate authority. TLS itself verifies that the remote end has the private key.
+ */
 final class PinnedKey extends X509ExtendedTrustManager {
     private final String fingerprint;
 
@@ -19,19 +21,19 @@ final class PinnedKey extends X509ExtendedTrustManager {
         this.fingerprint = fingerprint;
     }
 
-    /** SHA-256 of the SubjectPublicKeyInfo, as in RFC 7469, but in the base64 of URLs. */
+    /** Returns the SHA-256 digest of the SubjectPublicKeyInfo, as in RFC 7469, but in URL-safe Base64. */
     static String fingerprintOf(PublicKey key) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(key.getEncoded());
             return Base64.getUrlEncoder().withoutPadding().encodeToString(digest);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java runtime has SHA-256.", e);
+            throw new IllegalStateException("SHA-256 is not available, although every Java runtime must provide it.", e);
         }
     }
 
     void check(Certificate[] chain) throws CertificateException {
         if (chain.length == 0 || !fingerprintOf(chain[0].getPublicKey()).equals(fingerprint)) {
-            throw new CertificateException("its key is not the one that it has registered in the store");
+            throw new CertificateException("its key does not match the key that it registered in the store");
         }
     }
 

@@ -8,31 +8,36 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
-/** The key pair with which this process proves who it is: ECDSA on P-256, which FIPS 186 allows. Threads: one at a time. */
+/**
+ * The key pair with which this process authenticates itself: ECDSA on P-256, which FIPS 186 allows. Not thread-safe.
+ */
 public final class ProcessKey {
     static final String ALGORITHM = "EC";
 
     private final KeyPair pair;
 
-    /** Made for the first other process, so that a lone instance starts faster. */
+    /** Created when the first other process is found, so that a single instance starts faster. */
     private @Nullable OwnCertificate certificate;
 
-    /** Generates a key pair. It exists only in memory. */
+    /** Generates a key pair, which is kept only in memory. */
     public ProcessKey() throws GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance(ALGORITHM);
         generator.initialize(new ECGenParameterSpec("secp256r1"));
         pair = generator.generateKeyPair();
     }
 
-    /** {@return the text by which other processes pin the public key; 43 characters that need no escaping in a URI} */
+    /**
+     * {@return the fingerprint with which other processes pin the public key} It has 43 characters, none of which need
+     * escaping in a URI.
+     */
     public String fingerprint() {
         return PinnedKey.fingerprintOf(pair.getPublic());
     }
 
     /**
-     * {@return TLS with the process that has this fingerprint}
+     * {@return the TLS peer for the process with the given fingerprint}
      *
-     * @param certificates makes engines with the operator's certificates; null if there are none
+     * @param certificates creates engines with the operator's certificates, or null if there are none
      */
     public TlsPeer towards(String fingerprint, @Nullable Supplier<SSLEngine> certificates)
             throws GeneralSecurityException {

@@ -11,11 +11,11 @@ import java.security.cert.X509Certificate;
 import java.util.HexFormat;
 
 /**
- * Puts a public key into an X.509 certificate (RFC 5280), as TLS needs one and the JDK has no API that makes one. The other end looks
- * only at the key, so name and validity are constants.
+ * Wraps a public key in an X.509 certificate (RFC 5280), because TLS requires one and the JDK has no API to create one.
+ * The remote end checks only the key, so the name and validity period are constants.
  */
 final class SelfSignedCertificate {
-    // Tags of DER
+    // DER tags
     private static final int INTEGER = 0x02;
     private static final int BIT_STRING = 0x03;
     private static final int OBJECT_IDENTIFIER = 0x06;
@@ -60,7 +60,7 @@ final class SelfSignedCertificate {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Tag, length and content. The content is shorter than 64 KiB. */
+    /** Encodes a tag, length and content. The content must be shorter than 64 KiB. */
     private static byte[] der(int tag, byte[]... parts) {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         for (byte[] part : parts) {

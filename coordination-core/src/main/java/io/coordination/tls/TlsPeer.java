@@ -13,7 +13,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Opens TLS 1.3 sessions with one other process, whose key is pinned. Threads: any. */
+/** Opens TLS 1.3 sessions with one other process whose key is pinned. Thread-safe. */
 public final class TlsPeer {
     private static final String PROTOCOL = "TLSv1.3";
 
@@ -28,26 +28,27 @@ public final class TlsPeer {
         this.certificates = certificates;
         context = SSLContext.getInstance(PROTOCOL);
         context.init(new KeyManager[] {own}, new TrustManager[] {pinned}, null);
-        // No session is resumed, and zero would mean no limit
+        // Sessions are never resumed, but a cache size of zero would mean no limit
         context.getClientSessionContext().setSessionCacheSize(1);
         context.getServerSessionContext().setSessionCacheSize(1);
-        // Not ChaCha20, which FIPS does not allow
+        // Exclude ChaCha20, which FIPS does not allow
         suites = Stream.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384")
                 .filter(List.of(context.createSSLEngine().getSupportedCipherSuites())::contains)
                 .toArray(String[]::new);
         if (suites.length == 0) {
-            throw new NoSuchAlgorithmException("There is no cipher suite of TLS 1.3 with AES-GCM.");
+            throw new NoSuchAlgorithmException("No TLS 1.3 cipher suite with AES-GCM is available.");
         }
     }
 
-    /** {@return a session for a connection that has checked the operator's certificates} */
+    /** {@return a session for a connection on which the operator's certificates have already been verified} */
     public TlsSession open(TlsSession.Side side) throws SSLException {
         return pinnedSession(side, "coordination");
     }
 
     /**
-     * {@return a session for any other connection} If the operator has configured certificates, a second session checks them. It runs
-     * inside the first, so that only a registered process can make this one parse a large handshake.
+     * {@return a session for any other connection} If the operator has configured certificates, a second session
+     * verifies them. It is nested inside the first, so that only a registered process can make this process parse a
+     * large handshake.
      */
     public TlsSession openWithCertificates(TlsSession.Side side) throws SSLException {
         return certificates == null
@@ -55,7 +56,7 @@ public final class TlsPeer {
                 : new TlsSession(certificates.get(), side, null, pinnedSession(side, "coordination-certificates"));
     }
 
-    /** @param content the name for ALPN, by which the handshake fails if only one end has certificates */
+    /** @param applicationProtocol the ALPN name, which makes the handshake fail if only one end has certificates */
     private TlsSession pinnedSession(TlsSession.Side side, String content) throws SSLException {
         SSLParameters parameters = new SSLParameters(suites, new String[] {PROTOCOL});
         parameters.setApplicationProtocols(new String[] {content});

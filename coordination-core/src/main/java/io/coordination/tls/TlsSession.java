@@ -12,22 +12,22 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives an {@link SSLEngine} over a stream of bytes. Both ends show a certificate. No plain byte goes in or out before the other end has
- * proved who it is.
+ * Drives an {@link SSLEngine} over a byte stream. Both ends present a certificate, and no plaintext is sent or accepted
+ * until the remote end has been authenticated.
  *
- * <p>Threads: one at a time. Blocking: never. Failure: after an exception the session must not be used.
+ * <p>Non-blocking and not thread-safe. The session must not be used after it has thrown an exception.
  */
 public final class TlsSession {
 
-    /** Which end of a session this process is. */
+    /** The role of this process in a session. */
     public enum Side {
         CLIENT,
         SERVER
     }
 
     /**
-     * A handshake with pinned keys needs about 1 KiB, or up to 3 KiB with a post-quantum key exchange. The JDK may keep 33 bytes for each
-     * byte of a hello.
+     * A handshake with pinned keys needs about 1 KiB, or up to 3 KiB with a post-quantum key exchange. The JDK may
+     * retain 33 bytes for each byte of a hello message.
      */
     private static final int MAXIMUM_HANDSHAKE_BYTES = 3_500;
 
@@ -37,16 +37,16 @@ public final class TlsSession {
     private boolean isEstablished;
     private int handshakeBytes;
 
-    /** Plain bytes that wait for the end of the handshake. */
+    /** Plaintext that is buffered until the handshake completes. */
     private ByteBuffer unsent = ByteBuffer.allocate(0);
 
-    /** The beginning of a record. The engine refuses a record that would be longer than 17 KiB. */
+    /** An incomplete incoming record. The engine rejects records longer than 17 KiB. */
     private ByteBuffer unread = ByteBuffer.allocate(0);
 
     /** Records to send. */
     private ByteBuffer records = ByteBuffer.allocate(0);
 
-    /** @param outer the session that carries the records of this one; null for none */
+    /** @param outer the session that carries this session's records, or null if there is none */
     TlsSession(SSLEngine engine, Side side, @Nullable PinnedKey pinned, @Nullable TlsSession outer)
             throws SSLException {
         this.engine = engine;
@@ -58,12 +58,12 @@ public final class TlsSession {
         advance();
     }
 
-    /** {@return whether the other end has proved who it is} */
+    /** {@return whether the remote end has been authenticated} */
     public boolean isEstablished() {
         return isEstablished;
     }
 
-    /** Encrypts these bytes, or keeps a copy until the handshake has ended. {@link #drain} returns the result. */
+    /** Encrypts the given bytes, or buffers a copy until the handshake completes. {@link #drain} returns the result. */
     public void write(ByteBuffer plain) throws SSLException {
         if (!isEstablished) {
             unsent = concatenate(unsent, plain);
@@ -75,7 +75,10 @@ public final class TlsSession {
         }
     }
 
-    /** {@return the bytes to send, which are valid until the next call of any method} Reading may produce some, too. */
+    /**
+     * {@return the bytes to send, which are valid only until the next call of any method} Reading may also produce
+     * bytes to send.
+     */
     public ByteBuffer drain() throws SSLException {
         ByteBuffer drained = records.duplicate().flip();
         records.clear();
@@ -86,18 +89,18 @@ public final class TlsSession {
         return outer.drain();
     }
 
-    /** {@return the plain bytes of all records that are complete now, in an array of their own} It may overwrite the argument. */
+    /** {@return the plaintext of all records that are now complete, in a new array} The argument may be overwritten. */
     public ByteBuffer read(ByteBuffer received) throws SSLException {
         ByteBuffer next = outer == null ? received : outer.read(received);
         unread = unread.hasRemaining() ? concatenate(unread, next) : next;
-        // A record is longer than its content
+        // A record is always longer than its plaintext
         ByteBuffer plain = ByteBuffer.allocate(unread.remaining());
         while (unread.hasRemaining()) {
             SSLEngineResult result = engine.unwrap(unread, plain);
             if (result.getStatus() == Status.BUFFER_UNDERFLOW) {
                 break;
             } else if (result.getStatus() == Status.BUFFER_OVERFLOW) {
-                // The engine wants room for a whole record, even if only a part of it has come
+                // The engine requires space for a whole record, even if only part of it has arrived
                 int room = engine.getSession().getApplicationBufferSize();
                 if (plain.remaining() < room) {
                     plain = ByteBuffer.allocate(plain.position() + room).put(plain.flip());
@@ -112,33 +115,33 @@ public final class TlsSession {
         return plain.flip();
     }
 
-    /** Runs before the task that parses the record. */
+    /** Called before the delegated task that parses the record. */
     private void checkHandshake(SSLEngineResult result) throws SSLException {
         handshakeBytes += result.bytesConsumed();
         if (result.bytesProduced() > 0) {
-            throw new SSLException("it sent data before the end of the handshake");
+            throw new SSLException("it sent data before the handshake had completed");
         } else if (pinned != null && handshakeBytes > MAXIMUM_HANDSHAKE_BYTES) {
-            throw new SSLException("it has more than " + MAXIMUM_HANDSHAKE_BYTES + " bytes");
+            throw new SSLException("the handshake has more than " + MAXIMUM_HANDSHAKE_BYTES + " bytes");
         }
     }
 
     /** Replaces the keys of both directions (KeyUpdate of RFC 8446). */
     public void updateKeys() throws SSLException {
         if (outer != null) {
-            // This session may be of TLS 1.2, where the call would renegotiate
+            // The inner session may use TLS 1.2, where the call would renegotiate
             outer.updateKeys();
             return;
         }
         try {
             engine.beginHandshake();
         } catch (UnsupportedOperationException otherProvider) {
-            // Such a provider updates its keys by itself, after a number of records
+            // Such a provider updates its keys automatically after a number of records
             return;
         }
         advance();
     }
 
-    /** Does all that the handshake can do without more input. */
+    /** Advances the handshake as far as possible without more input. */
     private void advance() throws SSLException {
         while (true) {
             HandshakeStatus status = engine.getHandshakeStatus();
@@ -156,10 +159,10 @@ public final class TlsSession {
 
     private void establish() throws SSLException {
         try {
-            // Fails for a session without certificate
+            // Fails if the remote end presented no certificate
             var chain = engine.getSession().getPeerCertificates();
             if (pinned != null) {
-                // Once more, as an engine does not ask its trust manager when it resumes a session
+                // Check again, because an engine does not consult its trust manager when it resumes a session
                 pinned.check(chain);
             }
         } catch (CertificateException e) {

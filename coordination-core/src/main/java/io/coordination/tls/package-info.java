@@ -1,4 +1,7 @@
-/** The JDK's TLS without sockets, with pinned keys. Internal: links between copies use it. */
+/**
+ * TLS with pinned keys, based on the JDK's engine and independent of sockets. Used internally by the links between
+ * instances.
+ */
 @NullMarked
 package io.coordination.tls;
 

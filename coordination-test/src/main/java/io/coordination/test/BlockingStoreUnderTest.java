@@ -21,9 +21,9 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A blocking store whose clock can be set, such as a database that reads the time from a row. Time passes for the
- * store and its clients together, in small steps, and only when all calls are answered. So a busy machine changes
- * nothing.
+ * A blocking store with a settable clock, such as a database that reads the time from a row. Time advances for the
+ * store and its clients together, in small steps, and only when all calls have completed, so the load on the machine
+ * does not affect the tests.
  */
 public final class BlockingStoreUnderTest implements StoreUnderTest {
 
@@ -37,11 +37,11 @@ public final class BlockingStoreUnderTest implements StoreUnderTest {
     private final LeaseStore store;
 
     /**
-     * A store, and the clock that it goes by.
+     * Creates a fixture for a store and its clock.
      *
-     * @param store what is tested
-     * @param wakeUps null if it gives no hints
-     * @param clock sets the clock of the store, in microseconds since 1970
+     * @param store the store under test
+     * @param wakeUps the store's wake-ups, or null if it provides none
+     * @param clock sets the store's clock, in microseconds since 1970
      */
     public BlockingStoreUnderTest(BlockingLeaseStore store, @Nullable WakeUps wakeUps, LongConsumer clock) {
         this.clock = clock;
@@ -75,7 +75,7 @@ public final class BlockingStoreUnderTest implements StoreUnderTest {
         for (Duration left = duration; !left.isZero(); ) {
             Duration step = left.compareTo(STEP) < 0 ? left : STEP;
             settle();
-            // The store first: its clock must never be behind that of its clients
+            // Advance the store first, because its clock must never be behind that of its clients
             clock.accept(time.now().micros() + step.toNanos() / 1_000);
             time.advance(step);
             left = left.minus(step);
@@ -87,13 +87,13 @@ public final class BlockingStoreUnderTest implements StoreUnderTest {
         long begun = System.nanoTime();
         while (underWay.get() > 0) {
             if (System.nanoTime() - begun > LONGEST_CALL) {
-                throw new IllegalStateException("The store does not answer.");
+                throw new IllegalStateException("The store is not responding.");
             }
             LockSupport.parkNanos(20_000);
         }
     }
 
-    /** Knows how many calls are not answered. */
+    /** Counts the calls in flight. */
     private final class Counted implements LeaseStore {
 
         private final LeaseStore real;

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The tests of a channel over any {@link io.coordination.channel.Transport}. Extend it, and supply a network. */
+/** Contract tests for a channel over any {@link io.coordination.channel.Transport}. Subclasses supply the network. */
 @Timeout(120)
 public abstract class ChannelContract {
 
@@ -77,7 +77,7 @@ public abstract class ChannelContract {
                 from.say(to, Lane.CONTROL, "c" + i);
                 from.say(to, Lane.DATA, "d" + i);
             });
-            network.await("all arrive", () -> to.heard.size() == 1_000);
+            network.await("all messages arrive", () -> to.heard.size() == 1_000);
             assertThat(to.heardOf("c")).isEqualTo(numbered("c", 500));
             assertThat(to.heardOf("d")).isEqualTo(numbered("d", 500));
             assertThat(to.senders).containsOnly(from.id);
@@ -103,7 +103,7 @@ public abstract class ChannelContract {
             ContractNode to = from == a ? b : a;
             bodies.forEach(body -> assertThat(from.channel.send(to.id.nodeId(), Lane.DATA, ContractNode.TALK, body))
                     .isTrue());
-            network.await("all arrive", () -> to.bodies.size() == bodies.size());
+            network.await("all messages arrive", () -> to.bodies.size() == bodies.size());
             assertThat(to.bodies).containsExactlyElementsOf(bodies);
         }
     }
@@ -117,12 +117,12 @@ public abstract class ChannelContract {
         int taken = 0;
         while (a.channel.send("b", Lane.DATA, ContractNode.TALK, large)) {
             taken++;
-            assertThat(taken).as("messages that wait").isLessThan(100_000);
+            assertThat(taken).as("queued messages").isLessThan(100_000);
         }
         int all = taken;
         assertThat(a.channel.counts().dropped(Lane.DATA)).isEqualTo(1);
 
-        network.await("what was taken arrives", () -> b.bodies.size() == all);
+        network.await("the accepted messages arrive", () -> b.bodies.size() == all);
 
         assertThat(a.channel.send("b", Lane.DATA, ContractNode.TALK, large)).isTrue();
     }
@@ -152,9 +152,9 @@ public abstract class ChannelContract {
         network.breakPipes("b");
 
         network.await(
-                "links again",
+                "the link is reopened",
                 () -> a.channel.counts().opened() == 2 && b.channel.counts().opened() == 2);
-        network.await("messages pass", () -> {
+        network.await("messages are delivered", () -> {
             a.say(b, Lane.CONTROL, "again");
             return b.heard.contains("again");
         });
@@ -170,13 +170,13 @@ public abstract class ChannelContract {
 
         b.channel.close();
         network.await("b is gone", () -> a.member("b").state() == MemberState.GONE && a.changes.size() >= 2);
-        // By now it may have been dialed in vain
+        // By now a later attempt to dial it may have failed
         assertThat(a.changes)
                 .anySatisfy(change -> assertThat(change.now().problem()).contains("b/1"));
 
         ContractNode successor = start("b", 2);
         untilUp(a, successor);
-        network.await("a has heard of it", () -> a.changes.size() >= 3);
+        network.await("a is notified of the successor", () -> a.changes.size() >= 3);
         assertThat(a.changes.stream()
                         .filter(change -> change.now().node().equals("b"))
                         .map(change -> change.now().state() + " " + change.now().process()))
@@ -197,7 +197,7 @@ public abstract class ChannelContract {
         assertThat(a.channel.counts().opened()).isZero();
         assertThat(stranger.member("a").state()).isEqualTo(MemberState.GONE);
         network.await(
-                "the reason",
+                "the refusal reason is reported",
                 () -> String.valueOf(strangeWorker.member("a").problem()).contains("secret"));
     }
 
@@ -207,9 +207,9 @@ public abstract class ChannelContract {
         ContractNode other = node("b", 1, builder -> builder.cluster("other"));
 
         network.await(
-                "the reason at the dialer",
+                "the dialer reports the reason",
                 () -> String.valueOf(a.member("b").problem()).contains("cluster"));
-        network.await("a count at the acceptor", () -> other.channel.counts().refused(Cause.CLUSTER) >= 1);
+        network.await("the acceptor counts the refusal", () -> other.channel.counts().refused(Cause.CLUSTER) >= 1);
     }
 
     @Test
@@ -218,7 +218,7 @@ public abstract class ChannelContract {
         node("b", 1, ahead(Duration.ofSeconds(30)), builder -> {});
 
         network.await(
-                "the reason", () -> String.valueOf(a.member("b").problem()).contains("clock"));
+                "the refusal reason is reported", () -> String.valueOf(a.member("b").problem()).contains("clock"));
         assertThat(a.member("b").state()).isEqualTo(MemberState.GONE);
     }
 
@@ -230,9 +230,9 @@ public abstract class ChannelContract {
 
         ContractNode second = start("worker", 2);
 
-        network.await("a refusal", () -> a.channel.counts().refused(Cause.IDENTITY) >= 1);
+        network.await("the second process is refused", () -> a.channel.counts().refused(Cause.IDENTITY) >= 1);
         network.await(
-                "the reason", () -> String.valueOf(second.member("a").problem()).contains("another process"));
+                "the refusal reason is reported", () -> String.valueOf(second.member("a").problem()).contains("another process"));
         assertThat(a.member("worker").process()).isEqualTo(worker.id);
 
         worker.channel.close();
@@ -246,7 +246,7 @@ public abstract class ChannelContract {
         start("c");
 
         network.await(
-                "the reason", () -> String.valueOf(a.member("b").problem()).contains("it is c and not b"));
+                "the refusal reason is reported", () -> String.valueOf(a.member("b").problem()).contains("it is c and not b"));
         assertThat(a.channel.counts().refused(Cause.IDENTITY)).isPositive();
     }
 
@@ -255,7 +255,7 @@ public abstract class ChannelContract {
         ContractNode a = start("a");
         ContractNode b = start("b");
         untilUp(a, b);
-        network.await("both have heard of it", () -> !a.changes.isEmpty() && !b.changes.isEmpty());
+        network.await("both are notified of the link", () -> !a.changes.isEmpty() && !b.changes.isEmpty());
         int changes = a.changes.size() + b.changes.size();
 
         network.await("refused", () -> {
@@ -263,7 +263,7 @@ public abstract class ChannelContract {
             return b.channel.counts().refused(Cause.DESTINATION) >= 1;
         });
         a.say(b, Lane.CONTROL, "still here");
-        network.await("messages pass", () -> b.heard.contains("still here"));
+        network.await("messages are delivered", () -> b.heard.contains("still here"));
 
         assertThat(a.changes.size() + b.changes.size()).isEqualTo(changes);
     }
@@ -289,7 +289,7 @@ public abstract class ChannelContract {
         a.channel.send("b", Lane.CONTROL, new Destination("fails"), Body.of(new byte[0]));
         a.say(b, Lane.CONTROL, "after it");
 
-        network.await("the next one", () -> b.heard.contains("after it"));
+        network.await("the next message arrives", () -> b.heard.contains("after it"));
     }
 
     @Test
@@ -302,8 +302,8 @@ public abstract class ChannelContract {
 
         for (ContractNode node : List.of(a, b)) {
             String other = node == a ? "b" : "a";
-            network.await("a pong", () -> node.member(other).roundTrip() != null);
-            // The estimate may be off by half of the round trip
+            network.await("a pong arrives", () -> node.member(other).roundTrip() != null);
+            // The estimate may be off by half the round-trip time
             assertThat(node.member(other).clockDifference())
                     .isCloseTo(node == a ? apart : apart.negated(), Duration.ofSeconds(5));
             assertThat(node.member(other).sameGroup()).isTrue();
@@ -321,7 +321,7 @@ public abstract class ChannelContract {
         assertThat(b.member("a").sameGroup()).isFalse();
     }
 
-    // ---- nodes
+    // ---- Helpers
 
     private ContractNode start(String id) {
         return start(id, 1);

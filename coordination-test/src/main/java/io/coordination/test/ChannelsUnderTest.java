@@ -6,41 +6,44 @@ import io.coordination.time.TimeSource;
 import java.net.URI;
 import java.util.function.BooleanSupplier;
 
-/** A network as {@link ChannelContract} sees it: addresses, transports, its time, and ways to wait and to break things. */
+/**
+ * The network fixture for {@link ChannelContract}. It provides addresses, transports and time, and ways to wait and to
+ * inject failures.
+ */
 public interface ChannelsUnderTest extends AutoCloseable {
 
     /**
-     * {@return where a node is dialed; the same each time}
+     * {@return the address at which an instance is dialed, which is always the same}
      *
-     * @param node its id
+     * @param node the node id
      */
     URI address(String node);
 
     /**
-     * {@return a transport for one process of this node}
+     * {@return a transport for one process of the given instance}
      *
-     * @param node its id
+     * @param node the node id
      */
     Transport transport(String node);
 
     /** {@return the clocks of all processes} */
     TimeSource time();
 
-    /** {@return a timer on the scale of {@link #time()}} */
+    /** {@return a scheduler on the scale of {@link #time()}} */
     Scheduler scheduler();
 
     /**
-     * Lets time pass until this is so; fails if it does not come.
+     * Advances time until the condition holds, and fails if it never does.
      *
-     * @param what what is awaited, for people
-     * @param condition is asked again and again
+     * @param description a human-readable description of the condition
+     * @param condition the condition, which is evaluated repeatedly
      */
     void await(String what, BooleanSupplier condition);
 
     /**
-     * Breaks the connections of a node, as a router does that restarts.
+     * Breaks the connections of an instance, as a router restart would.
      *
-     * @param node its id
+     * @param node the node id
      */
     void breakPipes(String node);
 

@@ -17,7 +17,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
-/** One process of {@link ChannelContract}, which remembers what it heard. */
+/** One process in a {@link ChannelContract} test, which records the messages that it receives. */
 final class ContractNode {
 
     static final Destination TALK = new Destination("talk");

@@ -11,20 +11,20 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** A store in front of another, which fails when told to. Safe for any thread. */
+/** A store decorator that injects failures on demand. Thread-safe. */
 public final class FaultyStore implements LeaseStore {
 
     /** How a call fails. */
     public enum Fault {
-        /** It is passed on and answered. */
+        /** The call is delegated and answered normally. */
         NONE,
-        /** It never reaches the store; the answer is unknown. */
+        /** The request never reaches the store, and the result is reported as unknown. */
         REQUEST_LOST,
-        /** The store does it; the answer is unknown all the same. */
+        /** The store processes the request, but the result is reported as unknown. */
         REPLY_LOST,
-        /** It throws, which a store must not, and does nothing. */
+        /** The call throws an exception without any effect, which violates the store contract. */
         THROWS,
-        /** It does nothing and never answers, which a store must not either. */
+        /** The call has no effect and never replies, which also violates the store contract. */
         SILENT
     }
 
@@ -37,52 +37,52 @@ public final class FaultyStore implements LeaseStore {
     private volatile Fault onRelease = Fault.NONE;
 
     /**
-     * A store that does as another one until it is told of a fault.
+     * Creates a store that delegates all calls until a fault is set.
      *
-     * @param target what is asked
+     * @param target the store to delegate to
      */
     public FaultyStore(LeaseStore target) {
         this.target = target;
     }
 
     /**
-     * Says what happens to acquisitions from now on.
+     * Sets the fault for subsequent acquisitions.
      *
-     * @param fault which one
+     * @param fault the fault to inject
      */
     public void onAcquire(Fault fault) {
         onAcquire = fault;
     }
 
     /**
-     * Says what happens to renewals from now on.
+     * Sets the fault for subsequent renewals.
      *
-     * @param fault which one
+     * @param fault the fault to inject
      */
     public void onRenew(Fault fault) {
         onRenew = fault;
     }
 
     /**
-     * Says what happens to releases from now on.
+     * Sets the fault for subsequent releases.
      *
-     * @param fault which one
+     * @param fault the fault to inject
      */
     public void onRelease(Fault fault) {
         onRelease = fault;
     }
 
-    /** {@return how many acquisitions were asked for} */
+    /** {@return the number of acquisitions requested} */
     public int acquisitions() {
         return acquisitions.get();
     }
 
-    /** {@return how many renewals were asked for} */
+    /** {@return the number of renewals requested} */
     public int renewals() {
         return renewals.get();
     }
 
-    /** {@return how many releases were asked for} */
+    /** {@return the number of releases requested} */
     public int releases() {
         return releases.get();
     }

@@ -5,23 +5,25 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that the calls on one resource are linearizable as a mutex whose tokens rise: each call
- * takes effect at one moment between its beginning and its end, a grant only while the mutex is free, and its token is above
- * all before. A lease that was lost may have ended at any moment since its grant: its outcome stays open. Not safe for several threads.
+ * Checks that the calls on one resource are linearizable as a mutex with increasing tokens. Each call takes effect at
+ * one instant between its start and its end, a grant takes effect only while the mutex is free, and its token is higher
+ * than all earlier ones. A lost lease may have ended at any time since its grant, so its outcome is indeterminate. Not
+ * thread-safe.
  *
- * <p>Tokens name the order of the grants, so that no orders have to be tried: in that order each call is put as early as it can be.
- * Source: M. Herlihy and J. Wing, "Linearizability", 1990; the model is that of Jepsen's fenced mutex.
+ * <p>The tokens determine the order of the grants, so no search over orderings is needed: each call is placed as early
+ * as possible in that order. Source: M. Herlihy and J. Wing, "Linearizability", 1990; the model is that of Jepsen's
+ * fenced mutex.
  */
 public final class FencedMutexHistory {
 
     private final TreeMap<FencingToken, Turn> turns = new TreeMap<>();
 
     /**
-     * A grant.
+     * Records a grant.
      *
-     * @param token that of the lease
-     * @param asked when the call began
-     * @param granted when it ended, on the same clock
+     * @param token the token of the lease
+     * @param requested the time at which the call started
+     * @param granted the time at which it ended, on the same clock
      */
     public void granted(FencingToken token, long asked, long granted) {
         if (turns.put(token, new Turn(asked, granted)) != null) {
@@ -30,11 +32,11 @@ public final class FencedMutexHistory {
     }
 
     /**
-     * A release of a lease that was held to its end.
+     * Records the release of a lease that was not lost.
      *
-     * @param token that of the lease
-     * @param began when the call began
-     * @param ended when it ended, on the same clock
+     * @param token the token of the lease
+     * @param began the time at which the call started
+     * @param ended the time at which it ended, on the same clock
      */
     public void released(FencingToken token, long began, long ended) {
         Turn turn = turns.get(token);
@@ -45,7 +47,7 @@ public final class FencedMutexHistory {
         turn.releaseEnded = ended;
     }
 
-    /** {@return why no order explains it; null if one does} */
+    /** {@return the reason why the history is not linearizable, or null if it is} */
     public @Nullable String objection() {
         long now = Long.MIN_VALUE;
         FencingToken previous = null;
@@ -53,13 +55,12 @@ public final class FencedMutexHistory {
             Turn turn = entry.getValue();
             now = Math.max(now, turn.asked);
             if (now > turn.granted) {
-                return "The grant of token " + entry.getKey() + " ended at " + turn.granted + ", before that of token "
-                        + previous + " can have ended, at " + now + " at the earliest.";
+                return "The grant of token " + entry.getKey() + " ended at " + turn.granted + ", but the lease of token " + previous + " cannot have ended before " + now + ".";
             }
             if (turn.releaseEnded != null) {
                 now = Math.max(now, turn.releaseBegan);
                 if (now > turn.releaseEnded) {
-                    return "The release of token " + entry.getKey() + " ended before it can have taken effect.";
+                    return "The release of token " + entry.getKey() + " ended before it could have taken effect.";
                 }
             }
             previous = entry.getKey();
@@ -67,7 +68,7 @@ public final class FencedMutexHistory {
         return null;
     }
 
-    /** {@return how many grants it has} */
+    /** {@return the number of recorded grants} */
     public int size() {
         return turns.size();
     }
@@ -78,7 +79,7 @@ public final class FencedMutexHistory {
         private final long granted;
         private long releaseBegan;
 
-        /** Null for one that was lost, or never released. */
+        /** Null if the lease was lost or never released. */
         private @Nullable Long releaseEnded;
 
         Turn(long asked, long granted) {

@@ -17,16 +17,17 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 
 /**
- * A network inside one JVM: nodes dial each other by the addresses that it gives them, and pipes carry frames in order, each
- * direction with its delay and bandwidth. With {@link VirtualTime} all that happens is decided by the test; with the clock and
- * timer of the system it is a loopback for several instances in one JVM. Safe for several threads.
+ * A network within one JVM. Instances dial each other at the addresses that it assigns, and pipes deliver frames in
+ * order, with a delay and a bandwidth limit in each direction. With {@link VirtualTime}, the test controls everything
+ * that happens. With the system clock and scheduler, it serves as a loopback network for several instances in one JVM.
+ * Thread-safe.
  */
 public final class InMemoryNetwork {
 
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
     private static final int FRAME_BYTES = 128;
 
-    /** Bytes that a sender can write without waiting, as with the buffers of a socket. */
+    /** The number of bytes that a sender can write without waiting, like a socket's send buffer. */
     private static final int BUFFERED = 1 << 20;
 
     private final TimeSource time;
@@ -39,12 +40,12 @@ public final class InMemoryNetwork {
     private final Set<String> unplugged = new HashSet<>();
 
     /**
-     * A network without nodes.
+     * Creates an empty network.
      *
      * @param time the clocks
-     * @param scheduler on the scale of {@code time}
-     * @param delay of every frame
-     * @param bytesPerSecond that one direction of a pipe carries
+     * @param scheduler a scheduler on the scale of {@code time}
+     * @param delay the delay of every frame
+     * @param bytesPerSecond the bandwidth of each direction of a pipe
      */
     public InMemoryNetwork(TimeSource time, Scheduler scheduler, Duration delay, long bytesPerSecond) {
         this.time = time;
@@ -54,38 +55,38 @@ public final class InMemoryNetwork {
     }
 
     /**
-     * {@return where a node of this name is dialed}
+     * {@return the address at which the given instance is dialed}
      *
-     * @param node its id
+     * @param node the node id
      */
     public static URI address(String node) {
         return URI.create("memory://" + node);
     }
 
     /**
-     * {@return the transport of a process of this node}
+     * {@return a transport for a process of the given instance}
      *
-     * @param node its id
+     * @param node the node id
      */
     public Transport transport(String node) {
         return new InMemoryTransport(node);
     }
 
     /**
-     * All pipes of a node break.
+     * Breaks all pipes of an instance.
      *
-     * @param node its id
+     * @param node the node id
      */
     public void breakPipes(String node) {
         snapshot(pipe -> pipe.isOf(node)).forEach(pipe -> pipe.end("the connection was reset."));
     }
 
-    /** Silently drops all data from and to the node with this id. */
+    /** Silently drops all data from and to the instance with the given node id. */
     public void unplug(String node) {
         locked(() -> unplugged.add(node));
     }
 
-    /** Connects the node with this id again. Data that was sent meanwhile is lost. */
+    /** Reconnects the instance with the given node id. Data sent in the meantime is lost. */
     public void plugIn(String node) {
         locked(() -> unplugged.remove(node));
     }
@@ -132,7 +133,7 @@ public final class InMemoryNetwork {
                     () -> locked(() -> {
                         Listening there = listening.get(address);
                         if (there == null || unplugged.contains(node) || unplugged.contains(there.node)) {
-                            later(arrival, () -> listener.closed("nobody listens at " + address + "."));
+                            later(arrival, () -> listener.closed("nothing is listening at " + address + "."));
                             return;
                         }
                         InMemoryPipe dialer = new InMemoryPipe(node, there.node, listener);
@@ -149,7 +150,7 @@ public final class InMemoryNetwork {
         @Override
         public void close() {
             locked(() -> listening.remove(address(node)));
-            // After the running write, which the goodbye of a link may be waiting for
+            // Close after the write in progress, which a link's closing frame may be waiting for
             snapshot(pipe -> pipe.here.equals(node))
                     .forEach(pipe -> locked(() -> later(Math.max(time.now().nanos(), pipe.wireFreeAt), pipe::close)));
         }

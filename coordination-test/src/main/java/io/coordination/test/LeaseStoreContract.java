@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The tests that each {@link io.coordination.lock.LeaseStore} must pass. Extend it, and supply a store. */
+/** Contract tests that every {@link io.coordination.lock.LeaseStore} must pass. Subclasses supply the store. */
 @Timeout(60)
 public abstract class LeaseStoreContract {
 
@@ -166,7 +166,7 @@ public abstract class LeaseStoreContract {
         Ticket stale = ticket(A);
         granted(acquire(seat, stale, Duration.ofMillis(100)));
         under.pass(Duration.ofMillis(200).plus(under.slack()));
-        // The successor runs in the same process: its name alone must not open the door.
+        // The successor runs in the same process, so matching the process id alone must not be enough
         Ticket successor = ticket(A);
         granted(acquire(seat, successor, Duration.ofSeconds(60)));
 
@@ -308,7 +308,7 @@ public abstract class LeaseStoreContract {
                     .start();
         }
         asked.forEach(CompletableFuture::join);
-        // A store may take its time to say that it is busy, as long as one with an earlier ticket could still get it.
+        // A store may delay a busy response while a request with an earlier ticket could still get the lock
         under.pass(Duration.ofSeconds(1));
         assertThat(answers)
                 .extracting(CompletableFuture::join)
@@ -316,7 +316,7 @@ public abstract class LeaseStoreContract {
                 .hasSize(1);
     }
 
-    // ---- words
+    // ---- Helpers
 
     private Ticket ticket(ProcessId process) {
         return new Ticket(micros.incrementAndGet(), process);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The tests of two lock managers on a store, with injected failures. Extend it, and supply a store. */
+/** Contract tests for two lock managers on one store, with injected failures. Subclasses supply the store. */
 @Timeout(120)
 public abstract class LockManagerContract {
 
@@ -116,7 +116,7 @@ public abstract class LockManagerContract {
     void aStreamOfLocalWaitersDoesNotKeepAnotherInstanceOut() throws InterruptedException {
         Lease lease = here.acquire(SEAT, OPTIONS);
         CompletableFuture<Lease> elsewhere = there.acquireAsync(SEAT, OPTIONS);
-        // The holder learns of others by renewing.
+        // The holder learns about other waiters when it renews
         under.pass(LEASE.dividedBy(2));
         int handOvers = 0;
         CompletableFuture<Lease> next = here.acquireAsync(SEAT, OPTIONS);
@@ -124,7 +124,7 @@ public abstract class LockManagerContract {
             CompletableFuture<Lease> after = here.acquireAsync(SEAT, OPTIONS);
             lease.close();
             if (!next.isDone()) {
-                // Each waiter releases at once, so both are served in either order
+                // Each waiter releases immediately, so both are served in either order
                 Stream.of(next, after).forEach(waiting -> {
                     Object unused = waiting.thenAccept(Lease::close);
                 });
@@ -336,7 +336,7 @@ public abstract class LockManagerContract {
         time.suspend(LEASE);
         assertThat(lease.state()).isEqualTo(LeaseState.LOST);
         time.stepWallClock(LEASE.negated());
-        assertThat(lease.state()).as("for good").isEqualTo(LeaseState.LOST);
+        assertThat(lease.state()).as("the loss is permanent").isEqualTo(LeaseState.LOST);
     }
 
     @Test
@@ -360,7 +360,7 @@ public abstract class LockManagerContract {
         assertThat(ended).extracting(EndedLease::loss).containsExactly(null, LeaseLoss.Reason.EXPIRED);
     }
 
-    // ---- words
+    // ---- Helpers
 
     private DistributedLockManager manager(String nodeId) {
         LockManagerBuilder builder = new LockManagerBuilder()
@@ -379,8 +379,8 @@ public abstract class LockManagerContract {
         return (hints == null ? builder : builder.wakeUps(hints)).build();
     }
 
-    /** Waits for a lease, letting time pass in small steps for as long as it takes within reason. */
-    @SuppressWarnings("FutureReturnValueIgnored") // joined in the end
+    /** Waits a bounded time for a lease, advancing the time in small steps. */
+    @SuppressWarnings("FutureReturnValueIgnored") // The future is joined at the end
     private Lease served(CompletableFuture<Lease> waiting) {
         CountDownLatch done = new CountDownLatch(1);
         waiting.whenComplete((lease, failure) -> done.countDown());
@@ -402,6 +402,6 @@ public abstract class LockManagerContract {
             assertThat(failed.getCause()).isInstanceOf(LockNotAcquiredException.class);
             return (LockNotAcquiredException) Objects.requireNonNull(failed.getCause());
         }
-        throw new AssertionError("was acquired");
+        throw new AssertionError("Expected a refusal, but the lock was acquired");
     }
 }

@@ -22,7 +22,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The tests of locks with several permits, by three lock managers on a store. Extend it, and supply a store. */
+/**
+ * Contract tests for locks with several permits, using three lock managers on one store. Subclasses supply the store.
+ */
 @Timeout(120)
 public abstract class PermitContract {
 
@@ -137,7 +139,7 @@ public abstract class PermitContract {
         assertThat(living).extracting(Lease::state).doesNotContain(LeaseState.LOST);
     }
 
-    /** The waiter's ticket holds one permit, while the same ticket is withdrawn from the others. */
+    /** The waiter's ticket holds one permit while the same ticket is withdrawn from the other permits. */
     @Test
     void aServedWaiterKeepsItsPermit() {
         List<Lease> held = List.of(take(a, THREE), take(a, THREE), take(a, THREE));

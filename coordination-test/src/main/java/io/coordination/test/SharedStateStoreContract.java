@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The tests that each {@link SharedStateStore} must pass. Extend it, and supply a store. */
+/** Contract tests that every {@link SharedStateStore} must pass. Subclasses supply the store. */
 @Timeout(120)
 public abstract class SharedStateStoreContract {
 
@@ -29,9 +29,9 @@ public abstract class SharedStateStoreContract {
     private SharedStateStore store;
 
     /**
-     * May have been used, as each test has keys of its own.
+     * Returns the store, which need not be empty because each test uses its own keys.
      *
-     * @return the store that is tested
+     * @return the store under test
      */
     protected abstract SharedStateStore store();
 
@@ -99,7 +99,7 @@ public abstract class SharedStateStoreContract {
         assertThat(store.load(MACHINE, key)).extracting(StoredState::pending).isNull();
     }
 
-    /** A write as its writer saw it. */
+    /** A write as observed by its writer. */
     private record Write(long version, long began, long ended) {}
 
     @Test
@@ -166,8 +166,8 @@ public abstract class SharedStateStoreContract {
     }
 
     private Pending pending() throws Exception {
-        StoredState stored = Objects.requireNonNull(store.load(MACHINE, key), "it is stored");
-        return Objects.requireNonNull(stored.pending(), "it is pending");
+        StoredState stored = Objects.requireNonNull(store.load(MACHINE, key), "The state must be stored");
+        return Objects.requireNonNull(stored.pending(), "The state must have a pending transition");
     }
 
     private static StoredState state(String state, long version, long token, String stamp, @Nullable Pending pending) {

@@ -25,8 +25,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Three voters, and a member without a vote for each process that asks, in virtual time on a network without delay. A message that is
- * sent to a node that is not there is lost. Safe for several threads.
+ * Three voters, plus one worker for each requesting process, running in virtual time on a network without delay. A
+ * message to an instance that is not running is lost. Thread-safe.
  */
 public final class SimulatedPeers implements StoreUnderTest, LeaseStore, WakeUps {
 
@@ -37,10 +37,10 @@ public final class SimulatedPeers implements StoreUnderTest, LeaseStore, WakeUps
     private final List<Consumer<? super Resource>> listeners = new CopyOnWriteArrayList<>();
     private final PeerGroup group;
 
-    /** Starts voters that grant leases of at most this length. */
+    /** Starts voters that grant leases of at most the given duration. */
     public SimulatedPeers(Duration longestGrant) {
         group = new PeerGroup(VOTERS, longestGrant, Duration.ofSeconds(1), true);
-        // Only the machine of the clients is suspended; the voters run on others
+        // Only the clients' machine is suspended; the voters run on other machines
         for (String voter : VOTERS) {
             members.put(voter, member(new ProcessId(voter, 1), () -> {
                 Moment now = time.now();
@@ -52,9 +52,9 @@ public final class SimulatedPeers implements StoreUnderTest, LeaseStore, WakeUps
     }
 
     /**
-     * One voter is not there any more, as after a crash.
+     * Stops one voter, as if it had crashed.
      *
-     * @param number which one
+     * @param number the index of the voter
      */
     public void stopVoter(int number) {
         PeerLeaseStore stopped = members.remove(VOTERS.get(number));
@@ -88,13 +88,16 @@ public final class SimulatedPeers implements StoreUnderTest, LeaseStore, WakeUps
         time.advance(duration);
     }
 
-    /** A voter excludes others for a little longer than a holder counts on it: clocks may run at different rates. */
+    /**
+     * A voter excludes others slightly longer than the holder relies on the lease, because clocks may run at different
+     * rates.
+     */
     @Override
     public Duration slack() {
         return Duration.ofMillis(100);
     }
 
-    // ---- each process has a member of its own
+    // ---- Delegation to the worker of each process
 
     @Override
     public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {

@@ -7,26 +7,29 @@ import io.coordination.time.TimeSource;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** A store as the contract suites see it: with its wake-ups, its time, and a way to let time pass. */
+/** The fixture for the contract tests: a store with its wake-ups, its clocks, and a way to advance time. */
 public interface StoreUnderTest {
 
-    /** {@return what is tested} */
+    /** {@return the store under test} */
     LeaseStore store();
 
-    /** {@return what gives hints; null if nothing does} */
+    /** {@return the store's wake-ups, or null if it provides none} */
     @Nullable
     WakeUps wakeUps();
 
     /** {@return the clocks of the clients} */
     TimeSource time();
 
-    /** {@return a timer on the scale of {@link #time()}} */
+    /** {@return a scheduler on the scale of {@link #time()}} */
     Scheduler scheduler();
 
-    /** Lets time pass for the store and its clients, and runs the tasks that become due. */
+    /** Advances time for the store and its clients, and runs the tasks that become due. */
     void pass(Duration duration);
 
-    /** {@return how long the store takes to answer at most, and how coarse its clock may be; zero for one that answers in the call} */
+    /**
+     * {@return the allowance for the store's response time and clock granularity, or zero for a store that responds
+     * synchronously}
+     */
     default Duration slack() {
         return Duration.ZERO;
     }

@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /**
- * Time that passes only when a test says so, with a scheduler that runs its tasks on the thread that lets time pass. Safe for
- * several threads; one thread at a time lets time pass.
+ * A time source that advances only when a test requests it, with a scheduler that runs its tasks on the thread that
+ * advances the time. Thread-safe, but only one thread at a time may advance the time.
  */
 public final class VirtualTime implements TimeSource, Scheduler {
 
@@ -40,9 +40,10 @@ public final class VirtualTime implements TimeSource, Scheduler {
     }
 
     /**
-     * Lets time pass on both clocks and runs what falls due on the way, each task at its moment. A task may let time pass too.
+     * Advances both clocks and runs the tasks that become due, each at its scheduled time. A task may also advance the
+     * time.
      *
-     * @param duration how long
+     * @param duration the time to advance by
      */
     public void advance(Duration duration) {
         long end = now().nanos() + duration.toNanos();
@@ -62,9 +63,9 @@ public final class VirtualTime implements TimeSource, Scheduler {
     }
 
     /**
-     * The machine was suspended: its wall clock goes on, its monotonic clock stood still, no task has run.
+     * Simulates a suspended machine: the wall clock advances, but the monotonic clock stands still and no task runs.
      *
-     * @param duration how long
+     * @param duration the duration of the suspension
      */
     public void suspend(Duration duration) {
         synchronized (tasks) {
@@ -77,7 +78,7 @@ public final class VirtualTime implements TimeSource, Scheduler {
         suspend(duration);
     }
 
-    /** {@return how many tasks are scheduled} */
+    /** {@return the number of scheduled tasks} */
     public int scheduled() {
         synchronized (tasks) {
             return tasks.size();

@@ -1,4 +1,6 @@
-/** For tests of what builds on coordination: time that a test controls, and the suites that every store must pass. */
+/**
+ * Test support for code built on coordination: test-controlled time, and the contract tests that every store must pass.
+ */
 @NullMarked
 package io.coordination.test;
 
