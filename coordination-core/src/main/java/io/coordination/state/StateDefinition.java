@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *         .initial(RESERVED)
  *         .ends(ISSUED, EXPIRED)
  *         .transition(RESERVED, PAID, pay -> pay.on(PAY).when("the card is valid", card::isValid).then("charge",
- * card::charge, card::refund))
+ *                 card::charge, card::refund))
  *         .transition(RESERVED, EXPIRED, expire -> expire.on(TIME_OUT))
  *         .transition(PAID, ISSUED, issue -> issue.on(PRINT).then("print", printer::print))
  *         .build();
