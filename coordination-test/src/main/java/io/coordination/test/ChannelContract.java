@@ -139,7 +139,7 @@ public abstract class ChannelContract {
         assertThat(a.channel.counts().dropped(Lane.CONTROL)).isEqualTo(2);
         assertThat(a.member("b").state()).isEqualTo(MemberState.GONE);
         network.await(
-                "why", () -> !"it was not reached yet.".equals(a.member("b").problem()));
+                "the problem is reported", () -> !"it was not reached yet.".equals(a.member("b").problem()));
     }
 
     @Test
