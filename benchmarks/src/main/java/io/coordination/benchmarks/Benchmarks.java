@@ -29,10 +29,10 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Runs the benchmarks that are named, or all, and writes a page of results for each. System properties: {@code rounds}, how
- * often each subject is measured (3); {@code millis}, the length of one iteration (1000); {@code results}, the folder of the
- * pages. {@link Selection}, {@link MessagesSuite}, {@link ListenersSuite}, {@link RecoverySuite} and {@link JobsSuite} name the
- * environment variables.
+ * Runs the named benchmarks, or all of them, and writes a result page for each. System properties: {@code rounds}, the
+ * number of measurements per subject (3); {@code millis}, the length of one iteration (1000); {@code results}, the
+ * output directory. See {@link Selection}, {@link MessagesSuite}, {@link ListenersSuite}, {@link RecoverySuite} and
+ * {@link JobsSuite} for the environment variables.
  */
 public final class Benchmarks {
 
@@ -47,7 +47,7 @@ public final class Benchmarks {
         Map<String, Benchmark> all = all(selection);
         List<String> wanted = names.length == 0 ? List.copyOf(all.keySet()) : List.of(names);
         if (!all.keySet().containsAll(wanted)) {
-            System.err.println("There are " + all.keySet() + ", but asked for was " + wanted);
+            System.err.println("Unknown benchmark in " + wanted + ". Available benchmarks: " + all.keySet());
             System.exit(2);
         }
         // An incomplete page must not replace the published one

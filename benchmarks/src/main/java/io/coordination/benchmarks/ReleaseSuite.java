@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.openjdk.jmh.runner.RunnerException;
 
-/** Runs the same benchmarks on today's code and on the released jars, in turns. */
+/** Runs the same benchmarks alternately on the current code and on the released jars. */
 final class ReleaseSuite {
 
     private static final Path RELEASE = Path.of("tests/compatibility/released/0.1");
@@ -30,22 +30,22 @@ final class ReleaseSuite {
     }
 
     Page run() throws IOException, RunnerException {
-        measure("a free lock", LockBenchmark.class, "lease", 1);
-        measure("a lock that 8 threads want", LockBenchmark.class, "lease", 8);
+        measure("an uncontended lock", LockBenchmark.class, "lease", 1);
+        measure("a lock contended by 8 threads", LockBenchmark.class, "lease", 8);
         measure("`@WithLock` with a key", AnnotationBenchmark.class, "withLockAndKey", 1);
         measure("an operation on the caller's thread", ExecuteBenchmark.class, "operations", 1);
         measure("a submitted operation", SubmitBenchmark.class, "operations", 1);
-        measure("a transition", StateBenchmark.class, "stateManager", 1);
-        measure("a merge of vector clocks", ClockBenchmark.class, "merge", 1);
-        Page page = new Page("Time beside release " + RELEASE.getFileName());
-        page.paragraph("Each figure is today's time, divided by that of the released jars in the next fork.");
+        measure("a state transition", StateBenchmark.class, "stateManager", 1);
+        measure("a vector clock merge", ClockBenchmark.class, "merge", 1);
+        Page page = new Page("Time compared with release " + RELEASE.getFileName());
+        page.paragraph("Each figure is the time of the current code divided by the time of the released jars in the" + " next fork.");
         goals.addTo(page);
         return page;
     }
 
     private void measure(String label, Class<?> benchmark, String method, int threads)
             throws IOException, RunnerException {
-        // A missing jar must fail, as the fork would take today's classes instead
+        // Fail if a jar is missing, because the fork would silently use the current classes instead
         String jars = RELEASE.resolve("coordination-core.jar").toRealPath()
                 + File.pathSeparator
                 + RELEASE.resolve("coordination-spring-boot-starter.jar").toRealPath();

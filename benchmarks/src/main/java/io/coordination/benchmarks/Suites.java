@@ -8,7 +8,7 @@ import io.coordination.benchmarks.report.Suite;
 import java.util.List;
 import java.util.Map;
 
-/** What is compared with what. */
+/** Defines the suites and the subjects that each one compares. */
 final class Suites {
 
     private static final List<Subject> LOCKS = List.of(
@@ -18,7 +18,7 @@ final class Suites {
             lock("lease", "**lease**"));
 
     private static final String WHAT_THE_OTHERS_LACK =
-            "A `ReentrantLock` has no lease, token, holder, bound on the wait, or observer. It is here as the limit of the machine.";
+            "A `ReentrantLock` has no lease, token, holder, wait limit or observer." + " It is included as the best that the machine can achieve.";
 
     private Suites() {}
 
@@ -26,13 +26,13 @@ final class Suites {
         return List.of(
                 new Suite(
                         "uncontended",
-                        "A lock that nobody else wants, taken and given back",
+                        "Acquiring and releasing an uncontended lock",
                         LOCKS,
                         List.of(named("One thread, one name", 1, 1), named("One thread, 1,024 names", 1, 1024)),
                         List.of(WHAT_THE_OTHERS_LACK)),
                 new Suite(
                         "contended",
-                        "A lock that several threads want, taken and given back",
+                        "Acquiring and releasing a contended lock",
                         LOCKS,
                         List.of(
                                 named("2 threads, one name", 2, 1),
@@ -43,32 +43,29 @@ final class Suites {
                                 named("32 threads, 1,024 names", 32, 1024)),
                         List.of(
                                 WHAT_THE_OTHERS_LACK,
-                                "Time is that of all threads together: the run divided by all operations in it.",
-                                "Leases are granted in the order in which they were asked for, as by a fair lock. An unfair lock, and the"
-                                        + " registry, which is made of such, let the running thread take the lock again"
-                                        + " before the one that waits has woken: fewer switches, and no bound on who waits how long.",
-                                "The locks of the 1,024 names share 256 locks in all but the lease.")),
+                                "Times cover all threads together: the duration of the run divided by" + " its total number of operations.",
+                                "Leases are granted in request order, as with a fair lock." + " An unfair lock, and the registry that is built from unfair locks," + " let the running thread reacquire the lock before a waiter wakes up." + " This causes fewer context switches, but a waiter can be delayed" + " indefinitely.",
+                                "In every subject except the lease, the 1,024 names share 256 locks.")),
                 new Suite(
                         "annotation",
-                        "A call of an annotated method",
+                        "Calling an annotated method",
                         List.of(
-                                annotation("bare", "the method without annotation", "bare"),
-                                annotation("code", "acquire and release from code (reference)", "code"),
+                                annotation("bare", "the method without an annotation", "bare"),
+                                annotation("code", "programmatic acquire and release (reference)", "code"),
                                 annotation("withLock", "**`@WithLock`**", "code"),
                                 annotation("lock4j", "`@Lock4j`, one entry in a map", "code"),
                                 annotation("shedLock", "`@SchedulerLock`, one entry in a map", "code"),
                                 annotation(
                                         "codeWithKey",
-                                        "acquire and release with a key from code (reference)",
+                                        "programmatic acquire and release with a key (reference)",
                                         "codeWithKey"),
                                 annotation("withLockAndKey", "**`@WithLock`** with a SpEL key", "codeWithKey"),
                                 annotation("lock4jWithKey", "`@Lock4j` with a SpEL key", "codeWithKey"),
                                 annotation("shedLockWithKey", "`@SchedulerLock` with SpEL in its name", "codeWithKey")),
                         List.of(new Setting("One thread", 1, Map.of())),
                         List.of(
-                                "Meters and history are on, for the code as well.",
-                                "What is beneath the annotations of the peers is one entry in a `ConcurrentHashMap` and no more:"
-                                        + " no expiry, no waiting. Their times are those of the annotation alone.")));
+                                "Meters and history are enabled, including for the programmatic calls.",
+                                "The annotations of the other libraries are backed only by an entry in" + " a `ConcurrentHashMap`, with no expiry and no waiting." + " Their times therefore measure the annotation alone.")));
     }
 
     private static Subject lock(String method, String label) {

@@ -1,4 +1,4 @@
-/** Measured side by side: what the product costs, its peers, and the limit of the machine. */
+/** Benchmarks that compare the starter with other libraries and with the best that the machine can achieve. */
 @NullMarked
 package io.coordination.benchmarks;
 

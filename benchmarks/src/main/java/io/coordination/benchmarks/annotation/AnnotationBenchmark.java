@@ -28,7 +28,10 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** A call of an annotated method, beside the same acquire and release from code, and beside peers' annotations. */
+/**
+ * Compares a call to an annotated method with a programmatic acquire and release, and with the annotations of other
+ * libraries.
+ */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -58,7 +61,7 @@ public class AnnotationBenchmark {
                     context.getBean(MeterRegistry.class)
                             .find("coordination.lock.acquire")
                             .timer(),
-                    "the meters are to be on");
+                    "Meters must be enabled");
         }
     }
 
@@ -73,7 +76,7 @@ public class AnnotationBenchmark {
     }
 
     @Benchmark
-    @SuppressWarnings("try") // the lease is there to be held
+    @SuppressWarnings("try") // the lease is held but never referenced
     public void code() throws InterruptedException {
         try (Lease lease = locks.acquire(literal, options)) {
             counter.bare(order);
@@ -81,7 +84,7 @@ public class AnnotationBenchmark {
     }
 
     @Benchmark
-    @SuppressWarnings("try") // the lease is there to be held
+    @SuppressWarnings("try") // the lease is held but never referenced
     public void codeWithKey() throws InterruptedException {
         try (Lease lease = locks.acquire(Resource.of("keyed", Long.toString(order.id())), options)) {
             counter.bare(order);

@@ -4,7 +4,7 @@ import com.baomidou.lock.annotation.Lock4j;
 import io.coordination.annotation.WithLock;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 
-/** A bean with next to no work of its own, so that what is measured is the way to it. */
+/** A bean that does almost no work, so that only the call overhead is measured. */
 public class Counter {
 
     private long sum;
@@ -47,6 +47,6 @@ public class Counter {
         return sum;
     }
 
-    /** What the methods are about. */
+    /** The argument of the measured methods. */
     public record Order(long id) {}
 }

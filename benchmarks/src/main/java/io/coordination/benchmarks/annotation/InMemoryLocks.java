@@ -7,7 +7,7 @@ import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
 
-/** What peers need beneath their annotation, at the least cost: one entry in a map, without expiry. */
+/** Minimal lock back ends for the annotations of other libraries: one map entry per lock, without expiry. */
 final class InMemoryLocks {
 
     private InMemoryLocks() {}

@@ -1,4 +1,4 @@
-/** What an annotation adds to acquire and release from code. */
+/** Measures the overhead of an annotation over a programmatic acquire and release. */
 @NullMarked
 package io.coordination.benchmarks.annotation;
 

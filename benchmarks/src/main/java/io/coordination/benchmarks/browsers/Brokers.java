@@ -15,7 +15,7 @@ import org.springframework.web.socket.config.annotation.EnableWebSocketMessageBr
 import org.springframework.web.socket.config.annotation.StompEndpointRegistry;
 import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerConfigurer;
 
-/** Instances of an application with a simple broker, in this JVM. One instance has the plain broker. */
+/** Instances of an application with a simple broker, all in this JVM. A single instance uses Spring's plain broker. */
 final class Brokers implements AutoCloseable {
     @EnableAutoConfiguration(excludeName = "com.baomidou.lock.spring.boot.autoconfigure.LockAutoConfiguration")
     @EnableWebSocketMessageBroker

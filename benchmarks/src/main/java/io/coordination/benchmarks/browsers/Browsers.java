@@ -63,7 +63,7 @@ final class Browsers implements AutoCloseable {
             return null;
         }
 
-        /** Not at once: a WebSocket refuses a text while the one before is not reported as sent. */
+        /** Must be delayed, because a WebSocket rejects a message until the previous one is reported as sent. */
         private void subscribe(WebSocket socket) {
             socket.sendText("SUBSCRIBE\nid:0\ndestination:/topic/" + destination + "\n\n\0", true)
                     .join();

@@ -15,7 +15,7 @@ import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
 import org.springframework.messaging.simp.SimpMessageType;
 import org.springframework.messaging.support.MessageBuilder;
 
-/** The same browsers on one instance, and spread over several. */
+/** Compares browsers connected to one instance with the same browsers spread over several instances. */
 public final class BrowsersSuite {
     private static final int BROWSERS = 3_000;
     private static final int MANY = 10_000;
@@ -34,7 +34,7 @@ public final class BrowsersSuite {
     public Page run() throws Exception {
         Page page = new Page("Browsers on every instance");
         page.paragraph(
-                "3,000 WebSocket clients and all instances are in one JVM. Each client subscribes to one destination. The instances send messages of 100 bytes in turn. One instance is Spring's simple broker alone. The latency is from one message, with no other under way, to each of its clients.");
+                "The 3,000 WebSocket clients and all instances run in one JVM." + " Each client subscribes to one destination. The instances take turns sending messages" + " of 100 bytes. The single-instance setup uses only Spring's simple broker." + " Latency is measured from sending one message, with no other in flight, to its" + " arrival at each client.");
         Result unused = measure(3, 30);
         Goals goals = new Goals();
         List<List<String>> rows = new ArrayList<>();
@@ -46,21 +46,21 @@ public final class BrowsersSuite {
                     row(3, destinations, three),
                     row(6, destinations, measure(6, destinations))));
             goals.atLeast(
-                    "frames of three instances by those of one, destinations: " + destinations,
+                    "frame rate of three instances relative to one, destinations: " + destinations,
                     0.5,
                     Spread.of(List.of(three.perSecond.median() / one.perSecond.median())));
             goals.atMost(
-                    "ms more at the median, destinations: " + destinations,
+                    "added median latency in ms, destinations: " + destinations,
                     5,
                     Spread.of(List.of(three.millis.median() - one.millis.median())));
         }
         page.table(
                 "Instances and destinations",
-                List.of("instances", "destinations", "frames a second", "median, ms"),
+                List.of("instances", "destinations", "frames per second", "median, ms"),
                 rows);
         page.table(
-                "Heap for each of 10,000 sessions with a destination of its own, without sockets",
-                List.of("", "bytes", "after they have left"),
+                "Heap per session for 10,000 sessions, each with its own destination, excluding sockets",
+                List.of("", "bytes", "after disconnecting"),
                 List.of(weigh(1), weigh(3)));
         goals.addTo(page);
         return page;
@@ -95,7 +95,7 @@ public final class BrowsersSuite {
         for (int i = 1; i <= messages; i++) {
             brokers.send(i, random.nextInt(destinations));
             long least = before + (long) i * (BROWSERS / destinations) - (i == messages ? 0 : window);
-            Patience.until(() -> browsers.frames.sum() >= least, "the frames have come");
+            Patience.until(() -> browsers.frames.sum() >= least, "the frames have arrived");
         }
     }
 
@@ -105,7 +105,7 @@ public final class BrowsersSuite {
             MessageChannel inbound = brokers.all.get(0).getBean("clientInboundChannel", MessageChannel.class);
             long before = Heap.used();
             List<String> row = new ArrayList<>(
-                    List.of(instances == 1 ? "one instance" : "one of three instances, and its copies in the others"));
+                    List.of(instances == 1 ? "one instance" : "one of three instances, including the replicas on the others"));
             for (SimpMessageType type : List.of(SimpMessageType.SUBSCRIBE, SimpMessageType.DISCONNECT)) {
                 for (int i = 0; i < MANY; i++) {
                     SimpMessageHeaderAccessor headers = SimpMessageHeaderAccessor.create(type);

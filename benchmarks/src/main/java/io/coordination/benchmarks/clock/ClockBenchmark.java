@@ -15,7 +15,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import scala.collection.immutable.TreeMap;
 
-/** Compares a clock with one that knows more, and merges two of which each knows what the other does not. */
+/** Compares a clock with a later one, and merges two concurrent clocks. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -23,7 +23,7 @@ public class ClockBenchmark {
 
     private static final long EVENTS = 1_000;
 
-    /** How many members the clocks count, all of which have events. */
+    /** The number of members in each clock. Every member has events. */
     @Param("3")
     public int members;
 
@@ -112,7 +112,7 @@ public class ClockBenchmark {
         return clock;
     }
 
-    /** Meant for Pekko itself, but public to Java. */
+    /** Uses an API that is internal to Pekko but accessible from Java. */
     private static org.apache.pekko.cluster.VectorClock pekko(List<String> names, long[] counts) {
         TreeMap<String, Object> versions = org.apache.pekko.cluster.VectorClock.apply$default$1();
         for (int i = 0; i < counts.length; i++) {

@@ -17,7 +17,7 @@ public final class ClocksSuite {
     private static final List<Integer> MEMBERS = List.of(3, 16, 128);
 
     private final Comparison comparison;
-    private final Page page = new Page("Vector clocks, compared and merged");
+    private final Page page = new Page("Comparing and merging vector clocks");
     private final Goals goals = new Goals();
 
     public ClocksSuite(Comparison comparison) {
@@ -26,12 +26,9 @@ public final class ClocksSuite {
 
     public Page run() throws RunnerException {
         page.list(List.of(
-                "Pekko " + Machine.version(org.apache.pekko.cluster.VectorClock.class)
-                        + ". Its clock is a sorted map from names to counts, and internal to its cluster.",
-                "The arrays are here as the limit of the machine: they have no names, and whoever uses them has to know that both are"
-                        + " of the same members. Merging makes a new array, or clock, in all of them.",
-                "The clocks come from one that was made for these members, as those of one manager do. A clock that was read from"
-                        + " bytes has names of its own, which are then looked at as well."));
+                "Pekko " + Machine.version(org.apache.pekko.cluster.VectorClock.class) + ". Its clock is a sorted map from names to counts, and is internal to its cluster" + " module.",
+                "The arrays show the best that the machine can achieve: they have no names, so the" + " caller must know that both cover the same members." + " In every subject, merging allocates a new array or clock.",
+                "The clocks derive from one clock created for these members, like the clocks of a" + " single manager. A deserialized clock has its own names, which must then be compared" + " as well."));
         for (String method : List.of("compare", "merge")) {
             for (int members : MEMBERS) {
                 measure(method, members);
@@ -45,13 +42,13 @@ public final class ClocksSuite {
         Subject array = subject(method, "Arrays", "`long[]` (reference)");
         Subject clock = subject(method, "", "**`VectorClock`**");
         Subject pekko = subject(method, "Pekko", "Pekko's `VectorClock`");
-        String label = "To " + method + " clocks of " + members + " members";
+        String label = "`" + method + "` on clocks of " + members + " members";
         Compared compared = comparison.addTo(
                 page,
                 List.of(array, clock, pekko),
                 new Setting(label, 1, Map.of("members", Integer.toString(members))));
         goals.atLeast(
-                "of the throughput of the array, to " + method + ", " + members + " members",
+                "throughput relative to the array, " + method + ", " + members + " members",
                 0.5,
                 compared.throughput(clock));
     }

@@ -1,4 +1,4 @@
-/** What vector clocks cost, beside plain arrays and a peer. */
+/** Compares the cost of vector clocks with plain arrays and with Pekko's vector clock. */
 @NullMarked
 package io.coordination.benchmarks.clock;
 

@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** What is on the heap for a name that nobody wants any more, a lease that is held, and whatever waits or remembers. */
+/** Measures the heap usage of idle lock names, held leases, waiters, pending messages and state machines. */
 public final class Footprint {
 
     private static final int IDLE = 1_000_000;
@@ -30,10 +30,10 @@ public final class Footprint {
 
     private Footprint() {}
 
-    /** Fills the heap of this JVM, of which 1 GiB is enough. */
+    /** Runs the measurements in this JVM. A heap of 1 GiB is sufficient. */
     public static Page measure() throws Exception {
-        Page page = new Page("What names, leases, waiters, messages and states weigh");
-        page.paragraph("The growth of the used heap after a collection, names and keys included.");
+        Page page = new Page("Memory footprint of names, leases, waiters, messages and states");
+        page.paragraph("Each figure is the growth of the used heap after garbage collection, including names and keys.");
         page.table(
                 "Names that were locked once and are idle",
                 List.of("", "bytes for a million names", "bytes per name"),
@@ -47,18 +47,17 @@ public final class Footprint {
                         row("a map of `ReentrantLock` by name (reference)", heldInMap(), HELD),
                         row("**lease**", heldInManager(), HELD)));
         page.table(
-                "Whatever waits or remembers",
-                List.of("", "bytes for as many as were made", "bytes for one"),
+                "Waiters, pending messages and state machines",
+                List.of("", "total bytes", "bytes per item"),
                 List.of(
-                        row("an acquisition that waits for a lease, without a thread", waitingInManager(), HELD),
+                        row("an asynchronous acquisition waiting for a lease", waitingInManager(), HELD),
                         row(
-                                "a message of " + WaitingMessages.PAYLOAD
-                                        + " bytes that one of two members has not handled, at both",
+                                "a message of " + WaitingMessages.PAYLOAD + " bytes that one of two instances has not handled, total for both",
                                 Math.round(WaitingMessages.measure(MESSAGES).bytes() * MESSAGES),
                                 MESSAGES),
-                        row("an `AtomicStateManager` that has not begun", machines(0), MACHINES),
+                        row("an `AtomicStateManager` in its initial state", machines(0), MACHINES),
                         row("after one transition", machines(1), MACHINES),
-                        row("after 100 transitions, all of which are in its history", machines(100), MACHINES)));
+                        row("after 100 transitions, all retained in its history", machines(100), MACHINES)));
         return page;
     }
 
@@ -156,7 +155,7 @@ public final class Footprint {
         return Heap.grownSince(before, all);
     }
 
-    /** What a door is, and what it is to be. */
+    /** Serves as both the state and the event type of a door. */
     private enum Door {
         CLOSED,
         OPENED

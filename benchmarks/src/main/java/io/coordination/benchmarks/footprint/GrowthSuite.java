@@ -28,7 +28,7 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
 
-/** Time and memory for one item, at 1, 10 and 100 times a usual size. */
+/** Measures time and memory per item at 1, 10 and 100 times a typical size. */
 public final class GrowthSuite {
 
     private static final Resource SEAT = Resource.named("seat");
@@ -38,7 +38,7 @@ public final class GrowthSuite {
     }
 
     private final int rounds;
-    private final Page page = new Page("How costs grow");
+    private final Page page = new Page("How costs scale");
 
     public GrowthSuite(int rounds) {
         this.rounds = rounds;
@@ -47,11 +47,11 @@ public final class GrowthSuite {
     public Page run() throws Exception {
         Quiet.please();
         page.paragraph(
-                "Each figure is for one item, so equal figures mean linear growth. Items are all created, then weighed on the heap, then ended. Locks are in this JVM unless a store is named.");
+                "Each figure is per item, so equal figures mean linear growth." + " All items are created, their heap usage is measured, and then they are released." + " Locks are local to this JVM unless a store is named.");
         curve("Held names", 1_000, GrowthSuite::names);
-        curve("Waiters of one name, served", 100, size -> waiters(size, all -> {}));
+        curve("Waiters for one name, granted", 100, size -> waiters(size, all -> {}));
         curve(
-                "Waiters of one name, cancelled from the last to the first",
+                "Waiters for one name, cancelled in reverse order",
                 100,
                 size -> waiters(size, all -> {
                     Collections.reverse(all);
@@ -60,16 +60,16 @@ public final class GrowthSuite {
         try (var app = new SpringApplicationBuilder(Seats.class)
                 .web(WebApplicationType.NONE)
                 .run("--logging.level.root=off", "--spring.main.banner-mode=off", "--coordination.store=local")) {
-            curve("Calls of `@WithLock` with different keys in one transaction", 200, size -> transaction(app, size));
+            curve("Calls to `@WithLock` with different keys in one transaction", 200, size -> transaction(app, size));
         }
         curve("Queued operations", 1_000, GrowthSuite::operations);
-        curve("Unread messages of 100 bytes, at sender and receiver together", 1_000, WaitingMessages::measure);
-        curve("Rows in PostgreSQL: time of a lock, bytes of a row", 10_000, StoreGrowth::rows);
+        curve("Unread messages of 100 bytes, total for sender and receiver", 1_000, WaitingMessages::measure);
+        curve("Rows in PostgreSQL: time per lock, bytes per row", 10_000, StoreGrowth::rows);
         curve(
-                "Instances on Redis, 10,000 names: time of a lock, bytes of an application",
+                "Instances on Redis, 10,000 names: time per lock, bytes per instance",
                 1,
                 size -> StoreGrowth.instances(size, 10_000));
-        curve("The same, all on one name", 1, size -> StoreGrowth.instances(size, 1));
+        curve("Instances on Redis, one name: time per lock, bytes per instance", 1, size -> StoreGrowth.instances(size, 1));
         return page;
     }
 

@@ -1,4 +1,4 @@
-/** What names and held leases weigh. */
+/** Measures the memory footprint of lock names and held leases. */
 @NullMarked
 package io.coordination.benchmarks.footprint;
 

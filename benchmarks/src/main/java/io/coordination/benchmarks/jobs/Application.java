@@ -26,7 +26,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.support.CronTrigger;
 
-/** One instance, whose jobs are added and removed while it runs. For one thread. */
+/** An instance whose jobs are added and removed at runtime. Not thread-safe. */
 @EnableScheduling
 class Application {
 
@@ -39,7 +39,7 @@ class Application {
         environment.getPropertySources().addFirst(new MapPropertySource("jobs", properties));
     }
 
-    /** The starter takes part in scheduling only if the application has a job at its start. */
+    /** The starter hooks into scheduling only if the application has a job at startup. */
     @Bean
     Job yearlyJob() {
         return new Job("yearly", new Runs());
@@ -49,19 +49,21 @@ class Application {
         scheduler().setPoolSize(threads);
     }
 
-    /** Spring initializes each bean as it does at a start. */
+    /** Lets Spring initialize each job bean as it would at startup. */
     void addOwnJobs(List<String> names, String cron, Runs runs) {
         AutowireCapableBeanFactory beans = context.getAutowireCapableBeanFactory();
         properties.put(Job.CRON_PROPERTY, cron);
         for (String name : names) {
             Job job = new Job(name, runs);
             Object unused = beans.initializeBean(job, name);
-            // Spring finds the tasks of a bean by the target of its proxy
+            // Spring looks up the tasks of a bean by the target of its proxy
             removals.add(() -> beans.destroyBean(job));
         }
     }
 
-    /** Uses the executor that ShedLock's annotation calls, because that annotation cannot take a name from its bean. */
+    /**
+     * Uses the executor behind ShedLock's annotation, because the annotation cannot take the lock name from its bean.
+     */
     void addShedLockJobs(List<String> names, String cron, Duration lockAtLeastFor, Runs runs) {
         LockingTaskExecutor executor = new DefaultLockingTaskExecutor(shedLockProvider());
         for (String name : names) {
@@ -86,7 +88,7 @@ class Application {
         List<String> left = context.getBean(ScheduledJobs.class).names();
         if (left.size() > 1) {
             throw new IllegalStateException(
-                    "Only the yearly job must be left, but there are " + left.size() + " jobs.");
+                    "Only the yearly job must remain, but there are " + left.size() + " jobs.");
         }
     }
 

@@ -11,7 +11,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts the requests of all connections in the wire protocol of PostgreSQL or Redis, so that no call of any library is missed. */
+/**
+ * Counts the requests on all connections by parsing the PostgreSQL or Redis wire protocol, so that no call from any
+ * library is missed.
+ */
 final class CallCounter implements Tap {
 
     private static final int POSTGRES_MAJOR_VERSION = 3;
@@ -39,7 +42,7 @@ final class CallCounter implements Tap {
     }
 
     private void readPostgres(DataInputStream in) throws IOException {
-        // The startup message, and a request for encryption before it, have no type
+        // The startup message and the optional encryption request before it have no type byte
         int version;
         do {
             int length = in.readInt();
@@ -70,7 +73,7 @@ final class CallCounter implements Tap {
         ofJobRows.add(sql.contains(JobTable.DEFAULT_NAME) ? 1 : 0);
     }
 
-    /** A command is an array of texts, each with its length before it. */
+    /** A command is an array of length-prefixed strings. */
     private void readRedis(InputStream in) throws IOException {
         for (int arguments = readLength(in); arguments >= 0; arguments = readLength(in)) {
             boolean isOfJobRows = false;

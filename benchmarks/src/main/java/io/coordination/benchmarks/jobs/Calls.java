@@ -1,11 +1,11 @@
 package io.coordination.benchmarks.jobs;
 
 /**
- * Requests that a store has got.
+ * Counts of the requests that a store has received.
  *
- * @param roundTrips requests whose answer a client waits for
- * @param statements SQL statements, also {@code begin} and {@code commit}; or commands and scripts of Redis
- * @param ofJobRows those statements that read or write the rows of jobs
+ * @param roundTrips requests for which a client waits for the response
+ * @param statements SQL statements, including {@code begin} and {@code commit}, or Redis commands and scripts
+ * @param ofJobRows the statements that read or write job rows
  */
 record Calls(long roundTrips, long statements, long ofJobRows) {
 

@@ -9,13 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Applications on one store that all have the same jobs. For one thread. */
+/** Instances that share one store and all have the same jobs. Not thread-safe. */
 final class Fleet implements AutoCloseable {
 
-    /** The count of a tick begins so long before it. */
+    /** How long before a tick the counting for that tick starts. */
     private static final Duration LEAD = Duration.ofMillis(200);
 
-    /** @param millis from the tick until the last job has had a run */
+    /**
+     * The measurements for one tick.
+     *
+     * @param millis the time from the tick until every job has run
+     */
     record Result(int runs, int jobs, long millis, Calls calls) {}
 
     private final Instances instances = new Instances();
@@ -28,14 +32,14 @@ final class Fleet implements AutoCloseable {
         List<String> properties = new ArrayList<>(servers.properties(store, Servers.DELAY, "jobs", counter));
         properties.add("spring.application.name=jobs");
         properties.add("coordination.peers.enabled=false");
-        // Twenty full pools would exceed the connections of the server
+        // Twenty full pools would exceed the server's connection limit
         properties.add("spring.datasource.hikari.minimum-idle=1");
         for (int i = 0; i < size; i++) {
             applications.add(instances.start(properties, Application.class).bean(Application.class));
         }
     }
 
-    /** Replaces all jobs. The period must divide a minute. */
+    /** Replaces all jobs. The period must divide a minute evenly. */
     void schedule(Contender contender, int jobs, Duration period) {
         String cron = "*/" + period.toSeconds() + " * * * * *";
         Duration hold = period.multipliedBy(JobsSuite.HOLD_PERCENT).dividedBy(100);
@@ -48,7 +52,7 @@ final class Fleet implements AutoCloseable {
         }
     }
 
-    /** Replaces all jobs by jobs of the starter that are not due. */
+    /** Replaces all jobs with starter jobs that are not due. */
     void scheduleYearly(int jobs) {
         applications.forEach(Application::removeJobs);
         applications.forEach(application -> application.addOwnJobs(names(jobs), Job.YEARLY, runs));
@@ -62,7 +66,7 @@ final class Fleet implements AutoCloseable {
         applications.forEach(application -> application.setSchedulerThreads(threads));
     }
 
-    /** Returns a result for each of the next ticks, with all calls of its period. */
+    /** Returns a result for each of the next ticks, covering all calls made during its period. */
     List<Result> measure(int ticks, Duration period) throws InterruptedException {
         long length = period.toMillis();
         long tick = (System.currentTimeMillis() / length + 1) * length;

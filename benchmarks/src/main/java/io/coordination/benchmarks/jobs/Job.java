@@ -3,7 +3,7 @@ package io.coordination.benchmarks.jobs;
 import io.coordination.annotation.SchedulerLock;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** A bean with one job, which only counts its runs. Public for the expression of its key. */
+/** A bean with one job that only counts its runs. Public so that the key expression can access it. */
 public class Job {
 
     static final String CRON_PROPERTY = "benchmark.cron";

@@ -16,12 +16,12 @@ import java.util.function.ToDoubleFunction;
 import net.javacrumbs.shedlock.provider.redis.spring.RedisLockProvider;
 
 /**
- * Counts the calls that scheduled jobs cost a store, beside ShedLock. The environment variables {@code JOBS} and {@code INSTANCES} set
- * other sizes.
+ * Counts the store calls caused by scheduled jobs, compared with ShedLock. The environment variables {@code JOBS} and
+ * {@code INSTANCES} override the default sizes.
  */
 public final class JobsSuite {
 
-    /** ShedLock's {@code lockAtLeastFor}, as a share of the period. */
+    /** ShedLock's {@code lockAtLeastFor}, as a percentage of the period. */
     static final int HOLD_PERCENT = 50;
 
     private static final int USUAL_JOBS = 500;
@@ -44,7 +44,7 @@ public final class JobsSuite {
         this.instances = Integer.parseInt(environment.getOrDefault("INSTANCES", Integer.toString(USUAL_INSTANCES)));
     }
 
-    /** Whether the sizes are the usual ones. */
+    /** Whether the default sizes are used. */
     public static boolean isComplete(Map<String, String> environment) {
         return !environment.containsKey("JOBS") && !environment.containsKey("INSTANCES");
     }
@@ -62,9 +62,9 @@ public final class JobsSuite {
         }
         page.table(
                 "Round trips of all instances in " + IDLE.toSeconds() + " s without a tick",
-                List.of("", "with " + jobs + " jobs", "of them for job rows", "without these jobs"),
+                List.of("", "with " + jobs + " jobs", "of which for job rows", "without these jobs"),
                 idle);
-        page.paragraph("Each instance also reads all its jobs with one call every 5 minutes.");
+        page.paragraph("Each instance also reads all its jobs in a single call every 5 minutes.");
         goals.addTo(page);
         return page;
     }
@@ -82,7 +82,7 @@ public final class JobsSuite {
                 rows.add(row(contender.label + ", " + setting, jobs, results));
                 if (contender == Contender.STARTER) {
                     goals.atMost(
-                            "Round trips for each job and tick: " + store.label() + ", " + setting,
+                            "Round trips per job and tick: " + store.label() + ", " + setting,
                             ROUND_TRIPS_GOAL,
                             spread(results, result -> result.calls().roundTrips() / (double) jobs));
                 }
@@ -95,8 +95,8 @@ public final class JobsSuite {
             rows.add(row(contender.label + ", 1 job", 1, results.subList(1, results.size())));
         }
         page.table(
-                store.label() + ", " + instances + " instances: each job and tick",
-                List.of("", "runs", "round trips", "statements", "of them for job rows", "ms until all have run"),
+                store.label() + ", " + instances + " instances: per job and tick",
+                List.of("", "runs", "round trips", "statements", "of which for job rows", "ms until all have run"),
                 rows);
     }
 
@@ -109,7 +109,7 @@ public final class JobsSuite {
                 spread(results, result -> result.calls().roundTrips() / jobs).inWords(),
                 spread(results, result -> result.calls().statements() / jobs).inWords(),
                 spread(results, result -> result.calls().ofJobRows() / jobs).inWords(),
-                haveAllRun ? spread(results, Result::millis).inWords() : "some have not run");
+                haveAllRun ? spread(results, Result::millis).inWords() : "some did not run");
     }
 
     private static Spread spread(List<Result> results, ToDoubleFunction<Result> figure) {
@@ -128,7 +128,7 @@ public final class JobsSuite {
                 Long.toString(without.roundTrips()));
     }
 
-    /** Begins after the calls that a change of the jobs causes. */
+    /** Starts counting once the calls caused by changing the jobs have stopped. */
     private static Calls idleCalls(Fleet fleet) throws InterruptedException {
         Calls settling;
         do {
@@ -140,19 +140,11 @@ public final class JobsSuite {
     private void describe() {
         page.list(
                 List.of(
-                        "The servers are those of [stores](stores.md): each answer takes " + Servers.DELAY.toMillis()
-                                + " ms, and PostgreSQL flushes each commit.",
-                        instances
-                                + " Spring Boot applications run in one JVM, with `coordination.peers.enabled: false`. Each has all jobs, and Spring's scheduler with the stated number of threads. One thread is the default.",
-                        "The " + jobs
-                                + " jobs are beans with `@Scheduled` and `@SchedulerLock(name = \"job\", key = \"target.name\")`. All have the same cron expression, with a tick every "
-                                + PERIOD.toSeconds()
-                                + " s. The single job has one each second. A run only counts itself.",
-                        "ShedLock has the same schedules, the time of the database, and a `lockAtLeastFor` of "
-                                + HOLD_PERCENT
-                                + " % of the period. Its tasks call the `LockingTaskExecutor` that its annotation uses. Its provider for Redis is "
-                                + Machine.version(RedisLockProvider.class) + ".",
-                        "A relay counts all requests of all connections during a period, including those for locks and the checks of the pools. Statements include `begin` and `commit`. On Redis, each command or script is one statement and one round trip.",
-                        "A round is one tick. The instances, the relay and the server share the processor, which limits the times."));
+                        "The servers are the same as in [stores](stores.md): each response takes " + Servers.DELAY.toMillis() + " ms, and PostgreSQL flushes each commit.",
+                        instances + " Spring Boot applications run in one JVM, with `coordination.peers.enabled:" + " false`. Each has all jobs and uses Spring's scheduler with the stated number" + " of threads. The default is one thread.",
+                        "The " + jobs + " jobs are beans with `@Scheduled` and `@SchedulerLock(name = \"job\", key =" + " \"target.name\")`. All have the same cron expression, with a tick every " + PERIOD.toSeconds() + " s. The single job ticks every second. A run only increments a counter.",
+                        "ShedLock uses the same schedules, database time, and a `lockAtLeastFor` of " + HOLD_PERCENT + " % of the period. Its tasks call the `LockingTaskExecutor` that its" + " annotation uses. Its Redis provider is version " + Machine.version(RedisLockProvider.class) + ".",
+                        "A relay counts all requests on all connections during a period, including" + " lock requests and connection pool checks." + " Statements include `begin` and `commit`." + " On Redis, each command or script counts as one statement and one round trip.",
+                        "A round is one tick. The instances, the relay and the server share the CPU," + " which affects the measured times."));
     }
 }

@@ -3,10 +3,14 @@ package io.coordination.benchmarks.jobs;
 import java.util.HashSet;
 import java.util.Set;
 
-/** The runs of all instances since the last tick. Safe for any thread. */
+/** The job runs on all instances since the last tick. Thread-safe. */
 final class Runs {
 
-    /** @param lastFirstRun when the last of the jobs had its first run, in milliseconds of the epoch */
+    /**
+     * The runs of one tick.
+     *
+     * @param lastFirstRun the time at which the last job had its first run, in epoch milliseconds
+     */
     record Tick(int runs, int jobs, long lastFirstRun) {}
 
     private final Set<String> jobs = new HashSet<>();
@@ -20,7 +24,7 @@ final class Runs {
         }
     }
 
-    /** Begins the count of the next tick. */
+    /** Returns the counts for the current tick and resets them for the next one. */
     synchronized Tick take() {
         Tick tick = new Tick(runs, jobs.size(), lastFirstRun);
         jobs.clear();

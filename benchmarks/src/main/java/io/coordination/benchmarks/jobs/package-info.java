@@ -1,4 +1,4 @@
-/** The calls that scheduled jobs cost the store, beside ShedLock. */
+/** Counts the store calls caused by scheduled jobs, compared with ShedLock. */
 @NullMarked
 package io.coordination.benchmarks.jobs;
 

@@ -3,10 +3,14 @@ package io.coordination.benchmarks.listeners;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** An action that follows the commit of a transaction. */
+/** An action that runs after a transaction has committed. */
 public record AfterCommit(Runnable action) implements TransactionSynchronization {
 
-    /** @throws IllegalStateException if this thread has no transaction */
+    /**
+     * Registers an action to run after the current transaction commits.
+     *
+     * @throws IllegalStateException if the current thread has no transaction
+     */
     public static void run(Runnable action) {
         TransactionSynchronizationManager.registerSynchronization(new AfterCommit(action));
     }

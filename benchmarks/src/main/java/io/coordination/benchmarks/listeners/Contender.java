@@ -1,14 +1,14 @@
 package io.coordination.benchmarks.listeners;
 
-/** A bean that carries orders from the publisher's transaction to {@link Shipping}. */
+/** A bean that delivers orders from the publisher's transaction to {@link Shipping}. */
 interface Contender {
 
     /** Placeholder for the number of handler threads. */
     String THREADS = "${benchmark.threads}";
 
-    /** The caller has a transaction. */
+    /** Publishes an order. Must be called within a transaction. */
     void publish(Order order);
 
-    /** Whether its tables still have rows of messages. */
+    /** Whether the contender's tables still contain message rows. */
     boolean hasRows();
 }

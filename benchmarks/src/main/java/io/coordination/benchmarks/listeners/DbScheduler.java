@@ -11,7 +11,7 @@ import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** A running db-scheduler with one kind of task, and the settings that its manual gives for high throughput. */
+/** A running db-scheduler with one task type, configured as its manual recommends for high throughput. */
 public final class DbScheduler<T> {
 
     private static final String SCHEMA = """
@@ -30,8 +30,10 @@ public final class DbScheduler<T> {
     private final Scheduler scheduler;
 
     /**
-     * @param dataSource must give the connection of the current transaction, if there is one
-     * @param handler runs in the transaction that deletes the row of its task
+     * Creates the schema and starts the scheduler.
+     *
+     * @param dataSource must return the connection of the current transaction, if there is one
+     * @param handler runs in the transaction that deletes the task's row
      */
     public DbScheduler(
             DataSource dataSource, TransactionTemplate transaction, int threads, Class<T> type, Consumer<T> handler) {
@@ -50,7 +52,7 @@ public final class DbScheduler<T> {
         scheduler.start();
     }
 
-    /** Stores a task that is due now. Call {@link #wake} after its commit. */
+    /** Stores a task that is due immediately. Call {@link #wake} after the transaction has committed. */
     public void schedule(long id, T data) {
         // Unlike scheduleIfNotExists, a batch does not read before it inserts
         List<TaskInstance<?>> batch = List.of(task.instance(Long.toString(id), data));

@@ -6,7 +6,10 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The limit: after the commit, a thread pool calls the handler in a transaction. No message is stored. */
+/**
+ * The upper bound for throughput: after the commit, a thread pool calls the handler in a transaction. No message is
+ * stored.
+ */
 final class DirectCalls implements Contender, DisposableBean {
 
     private final Shipping shipping;

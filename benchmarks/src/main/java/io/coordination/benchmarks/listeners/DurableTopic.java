@@ -5,7 +5,7 @@ import io.coordination.causal.CrossInstanceSynchronizer;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The starter's durable topic. Its listener is a bean of its own, so that an instance can lack it. */
+/** The starter's durable topic. The listener is a separate bean, so that an instance can run without it. */
 final class DurableTopic implements Contender {
 
     static final String NAME = "orders";

@@ -18,7 +18,10 @@ import java.util.stream.LongStream;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Compares the heap and the rate of a listener that starts on a large backlog with those on a thousand rows. */
+/**
+ * Compares the heap usage and throughput of a listener that starts with a large backlog against one that starts with a
+ * thousand rows.
+ */
 final class LargeBacklog {
 
     private static final int SMALL = 1_000;
@@ -53,7 +56,7 @@ final class LargeBacklog {
 
     LargeBacklog(Setup setup, int size) {
         if (size <= SMALL) {
-            throw new IllegalArgumentException("BACKLOG must be more than " + SMALL + ", but is " + size + ".");
+            throw new IllegalArgumentException("BACKLOG must be greater than " + SMALL + ", but was " + size + ".");
         }
         this.setup = setup;
         this.size = size;
@@ -72,20 +75,16 @@ final class LargeBacklog {
                     0.9,
                     Spread.of(List.of(large.slowestRate() / small.slowestRate())));
             goals.atMost(
-                    title + "MB of heap more than for a thousand",
+                    title + "additional heap in MB over a backlog of a thousand",
                     1,
                     Spread.of(List.of(large.heapMegabytes() - small.heapMegabytes())));
         }
         page.table(
                 "A large backlog on PostgreSQL",
-                List.of("", "first call, s", "first thousand per second", "slowest thousand per second", "heap, MB"),
+                List.of("", "first call, s", "first thousand, orders per second", "slowest thousand, orders per second", "heap, MB"),
                 rows);
         page.paragraph(
-                "The rows wait while no instance runs. Those of 0.2 are written with SQL, and their owner is dead."
-                        + " Then one instance starts, and handles up to " + Spread.number(MAXIMUM_HANDLED)
-                        + " orders with one insert each. The first call counts from the begin of that start."
-                        + " The heap is the most that the instance and the delaying relay use after a collection, measured after each thousand."
-                        + " Each row is measured once.");
+                "The rows accumulate while no instance is running." + " The 0.2 rows are inserted with SQL and belong to a dead owner." + " One instance then starts and handles up to " + Spread.number(MAXIMUM_HANDLED) + " orders with one insert each. The time to the first call is measured from the" + " beginning of startup. The heap figure is the peak usage of the instance and the" + " delaying relay after garbage collection, sampled every thousand orders." + " Each table row is measured once.");
     }
 
     private static List<String> row(Origin origin, int orders, Result result) {
@@ -117,7 +116,7 @@ final class LargeBacklog {
             double slowestRate = firstRate;
             long heap = Heap.used();
             while (shipping.progress().shipped() + 2 * SMALL <= Math.min(orders, MAXIMUM_HANDLED)) {
-                // Begins at a commit after the collections, so that they do not count
+                // Start at a commit after the garbage collections, so that they are excluded from the time
                 Progress from = shipping.await(shipping.progress().shipped() + 1);
                 Progress to = shipping.await(from.shipped() + SMALL);
                 double rate = Shop.perSecond(to.shipped() - from.shipped(), to.latestCommit() - from.latestCommit());
@@ -134,7 +133,7 @@ final class LargeBacklog {
 
     private void fill(String database, Origin origin, int orders) throws IOException {
         List<String> properties = setup.ours(Store.POSTGRESQL, Duration.ZERO, database);
-        // Creates the tables, and registers the listener
+        // Create the tables and register the listener
         new Instance(properties, Shipping.class, DurableTopic.Listener.class).close();
         try (Instances instances = new Instances()) {
             switch (origin) {

@@ -22,8 +22,8 @@ import java.util.Objects;
 import org.springframework.modulith.events.ApplicationModuleListener;
 
 /**
- * Measures listeners that run once for the application beside Spring Modulith, db-scheduler and direct calls. Environment
- * variables: {@code THREADS}, the number of handler threads (4); {@code BACKLOG}, the size of a {@link LargeBacklog} (none).
+ * Compares once-per-application listeners with Spring Modulith, db-scheduler and direct calls. Environment variables:
+ * {@code THREADS}, the number of handler threads (4); {@code BACKLOG}, the size of a {@link LargeBacklog} (none).
  */
 public final class ListenersSuite {
 
@@ -31,12 +31,12 @@ public final class ListenersSuite {
     private static final String MODULITH = "PostgreSQL, Spring Modulith";
     private static final String DB_SCHEDULER = "PostgreSQL, db-scheduler";
 
-    /** For each handler thread and each second of an iteration. */
+    /** The number of orders per handler thread and per second of an iteration. */
     private static final int ORDERS = 100;
 
     private static final int FEW_KEYS = 20;
 
-    /** Iterations for each round, shared by all rows of the table of latencies. */
+    /** The number of iterations per round, shared by all rows of the latency table. */
     private static final int IDLE_ITERATIONS = 12;
 
     private final int rounds;
@@ -44,7 +44,7 @@ public final class ListenersSuite {
     private final int threads;
     private final int orders;
     private final int backlog;
-    private final Page page = new Page("Listeners that run once for the application");
+    private final Page page = new Page("Listeners that run once per application");
     private final Goals goals = new Goals();
     private final Map<String, Shop> shops = new LinkedHashMap<>();
 
@@ -87,19 +87,13 @@ public final class ListenersSuite {
     private void describe(Setup setup) {
         page.list(
                 List.of(
-                        "The servers are those of [stores](stores.md): each answer takes " + Servers.DELAY.toMillis()
-                                + " ms, and the databases flush each commit.",
-                        "Each row is a Spring Boot application with its own database, a pool of " + setup.poolSize()
-                                + " connections, " + setup.publishers() + " publishing threads and " + threads
-                                + " handler threads. The starter also opens its usual connections beside the pool.",
-                        "The handler inserts a shipment, or first reads the order. A trial has " + orders
-                                + " orders. The run fails unless each order has exactly one shipment.",
-                        "**`oncePerApplication`** has `store: jdbc` and the default settings. Each order has its own key, unless the row says otherwise. The peers do not order messages.",
-                        "Spring Modulith " + Machine.version(ApplicationModuleListener.class)
-                                + " has its JDBC registry, `@ApplicationModuleListener` and `completion-mode: delete`. It records the handling in separate transactions, so a crash can repeat a call. Its backlog waits in memory.",
-                        "db-scheduler " + Machine.version(Scheduler.class)
-                                + " has `pollUsingLockAndFetch(1.0, 4.0)`. The publisher schedules a task in its transaction, and calls `triggerCheckForDueExecutions` after the commit. The task deletes its row in the handler's transaction.",
-                        "Direct calls are the limit: after the publisher's commit, a thread pool calls the handler in a transaction. They store no message."));
+                        "The servers are the same as in [stores](stores.md): each response takes " + Servers.DELAY.toMillis() + " ms, and the databases flush each commit.",
+                        "Each row is a Spring Boot application with its own database, a pool of " + setup.poolSize() + " connections, " + setup.publishers() + " publishing threads and " + threads + " handler threads. The starter also opens its usual connections outside the" + " pool.",
+                        "The handler inserts a shipment, in some trials after reading the order." + " A trial has " + orders + " orders. The run fails unless each order has exactly one shipment.",
+                        "**`oncePerApplication`** uses `store: jdbc` and the default settings." + " Each order has its own key, unless the row states otherwise." + " The other libraries do not guarantee message order.",
+                        "Spring Modulith " + Machine.version(ApplicationModuleListener.class) + " uses its JDBC registry, `@ApplicationModuleListener` and `completion-mode:" + " delete`. It records completion in separate transactions, so a call can be" + " repeated after a crash. Its backlog is held in memory.",
+                        "db-scheduler " + Machine.version(Scheduler.class) + " uses `pollUsingLockAndFetch(1.0, 4.0)`." + " The publisher schedules a task in its transaction, and calls" + " `triggerCheckForDueExecutions` after the commit." + " The task deletes its row in the handler's transaction.",
+                        "Direct calls are the upper bound: after the publisher's commit, a thread pool" + " calls the handler in a transaction. No message is stored."));
     }
 
     private void startShops(Setup setup, Instances instances) throws IOException {
@@ -120,7 +114,7 @@ public final class ListenersSuite {
         started.forEach((label, instance) -> shops.put(label, new Shop(instance, instance, setup.publishers())));
     }
 
-    /** Applications of two instances, of which only one has the listener. */
+    /** Starts applications with two instances each, only one of which has the listener. */
     private void startPairs(Setup setup, Instances instances) throws Exception {
         for (Store store : DATABASES) {
             List<String> properties = setup.ours(store, Servers.DELAY, "pair");
@@ -133,7 +127,7 @@ public final class ListenersSuite {
     }
 
     private void measureBacklog(Handler handler) throws Exception {
-        Rates handled = new Rates("A backlog, " + handler.label);
+        Rates handled = new Rates("Draining a backlog, " + handler.label);
         for (int round = 0; round < rounds; round++) {
             for (Map.Entry<String, Shop> entry : shops.entrySet()) {
                 Shop shop = entry.getValue();
@@ -152,13 +146,13 @@ public final class ListenersSuite {
         page.table(handled.title(), List.of("", "handled per second"), rows);
         if (handler == Handler.INSERT) {
             page.paragraph(
-                    "Each publisher writes its share of the orders in one transaction, and all commit together. The time runs from those commits to the last commit of the handler.");
+                    "Each publisher writes its share of the orders in one transaction, and all commit" + " together. Time is measured from those commits to the handler's last commit.");
         }
         addGoals(handled);
     }
 
     private void measurePublishing(Handler handler) throws Exception {
-        Rates handled = new Rates("From publishing to handled, " + handler.label);
+        Rates handled = new Rates("From publishing to handling, " + handler.label);
         Rates published = new Rates("Publishing, " + handler.label);
         for (int round = 0; round < rounds; round++) {
             for (Map.Entry<String, Shop> entry : shops.entrySet()) {
@@ -175,7 +169,7 @@ public final class ListenersSuite {
         page.table(handled.title(), List.of("", "handled per second", "published per second"), rows);
         if (handler == Handler.INSERT) {
             page.paragraph(
-                    "Each transaction of a publisher inserts one order and publishes it. The time runs from the first of them to the last commit of the handler, or of a publisher.");
+                    "Each publisher transaction inserts one order and publishes it." + " Time is measured from the first transaction to the last commit of the handler" + " (handled) or of a publisher (published).");
         }
         addGoals(handled);
     }
@@ -200,7 +194,7 @@ public final class ListenersSuite {
         long length = iteration.toNanos() * rounds * IDLE_ITERATIONS;
         long start = System.nanoTime();
         do {
-            // A fixed order could keep step with a contender's polling
+            // A fixed order could synchronize with a contender's polling interval
             Collections.shuffle(turns);
             for (String label : turns) {
                 Objects.requireNonNull(latencies.get(label))
@@ -217,7 +211,7 @@ public final class ListenersSuite {
         page.table(
                 "From commit to handler when idle", List.of("", "median, ms", "99th percentile, ms", "orders"), rows);
         page.paragraph(
-                "The rows take turns in a random order, with one message at a time. The time begins before the publisher sends its commit, so it includes that flush. It ends at the first line of the handler.");
+                "The contenders take turns in random order, one message at a time." + " Timing starts before the publisher sends its commit, so it includes that flush, and" + " ends at the first line of the handler.");
         for (Store store : DATABASES) {
             for (String label : List.of(ours(store), onAnotherInstance(store))) {
                 double median = millis(Objects.requireNonNull(latencies.get(label)), 0.5);

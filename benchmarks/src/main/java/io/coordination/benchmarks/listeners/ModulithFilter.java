@@ -6,7 +6,10 @@ import org.springframework.boot.autoconfigure.AutoConfigurationMetadata;
 import org.springframework.context.EnvironmentAware;
 import org.springframework.core.env.Environment;
 
-/** Keeps Spring Modulith out of the applications that do not ask for it, in all benchmarks. It has no such switch itself. */
+/**
+ * Disables Spring Modulith in every benchmark application that does not enable it explicitly. Modulith has no such
+ * switch of its own.
+ */
 final class ModulithFilter implements AutoConfigurationImportFilter, EnvironmentAware {
 
     static final String PROPERTY = "benchmark.modulith";

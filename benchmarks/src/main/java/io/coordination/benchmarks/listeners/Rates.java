@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Orders per second for each row of a table, one value for each round. */
+/** Orders per second for each table row, with one value per round. */
 final class Rates {
 
     private final String title;

@@ -6,7 +6,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** db-scheduler with one task for each order. */
+/** Uses db-scheduler with one task per order. */
 final class ScheduledTasks implements Contender, DisposableBean {
 
     private final DbScheduler<Order> scheduler;
@@ -20,7 +20,7 @@ final class ScheduledTasks implements Contender, DisposableBean {
     @Override
     public void publish(Order order) {
         scheduler.schedule(order.id(), order);
-        // enableImmediateExecution would look for the row before the commit
+        // enableImmediateExecution would poll for the row before the commit
         AfterCommit.run(scheduler::wake);
     }
 

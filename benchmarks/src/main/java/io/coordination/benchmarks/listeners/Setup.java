@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The properties of the applications. All have the same threads and pool.
+ * Builds the properties of the applications. All use the same thread count and pool size.
  *
- * @param threads that call the handler
+ * @param threads the number of handler threads
  */
 record Setup(Servers servers, int threads) {
 
@@ -20,7 +20,7 @@ record Setup(Servers servers, int threads) {
         return 2 * threads;
     }
 
-    /** No contender waits for a connection. */
+    /** Returns a pool size large enough that no contender waits for a connection. */
     int poolSize() {
         return 4 * threads;
     }
@@ -32,7 +32,7 @@ record Setup(Servers servers, int threads) {
         return properties;
     }
 
-    /** The starter does not use the database of this application. */
+    /** Returns the properties of an application whose database the starter does not use. */
     List<String> peer(Store store, Duration delay, String database) throws IOException {
         List<String> properties = common(store, delay, database);
         properties.removeIf(property -> property.startsWith("coordination."));

@@ -8,10 +8,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 /** The bean that every contender calls for each order, in a transaction. It records when calls begin and commit. */
 final class Shipping {
 
-    /** Ends a run in which no order is shipped any more. */
+    /** Aborts a run that has stopped shipping orders. */
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-    /** The times are readings of {@link System#nanoTime}. */
+    /** All times are {@link System#nanoTime} values. */
     record Progress(long shipped, long firstCall, long latestCall, long latestCommit) {}
 
     private final JdbcTemplate jdbc;
@@ -25,7 +25,7 @@ final class Shipping {
 
     Shipping(JdbcTemplate jdbc) {
         this.jdbc = jdbc;
-        // No unique key, so that a repeated call shows
+        // No unique key, so that duplicate calls are visible
         jdbc.execute("create table if not exists shipment (order_id bigint not null, address varchar(100) not null)");
         jdbc.execute("create table if not exists orders (id bigint primary key, address varchar(100) not null)");
     }
@@ -54,14 +54,14 @@ final class Shipping {
         }
     }
 
-    /** Waits until so many calls have committed since the start. For one thread. */
+    /** Waits until the given total number of calls has committed. Only one thread may wait at a time. */
     synchronized Progress await(long total) throws InterruptedException {
         awaited = total;
         while (shipped < total) {
             long before = shipped;
             TimeUnit.NANOSECONDS.timedWait(this, TIMEOUT.toNanos());
             if (shipped == before) {
-                throw new IllegalStateException(total + " orders must be shipped, but it stopped at " + shipped + ".");
+                throw new IllegalStateException(total + " orders must be shipped, but shipping stopped at " + shipped + ".");
             }
         }
         return progress();
@@ -71,7 +71,7 @@ final class Shipping {
         return new Progress(shipped, firstCall, latestCall, latestCommit);
     }
 
-    /** {@return the number of shipments} Fails if an order has several. */
+    /** {@return the number of shipments} Fails if an order was shipped more than once. */
     long countShipments() {
         return Objects.requireNonNull(jdbc.queryForObject(
                 "select count(*), count(distinct order_id) from shipment", (row, number) -> {

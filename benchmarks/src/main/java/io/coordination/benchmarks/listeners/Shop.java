@@ -18,7 +18,7 @@ import java.util.stream.LongStream;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The application of one contender, and the ways to load it with orders. For one thread. */
+/** The application of one contender, with methods that generate order load. Not thread-safe. */
 final class Shop {
 
     /** Gives each order its own key. */
@@ -26,7 +26,7 @@ final class Shop {
 
     private static final String INSERT_ORDER = "insert into orders (id, address) values (?, '1 Main Street')";
 
-    /** Orders per second, each from the start of the trial. */
+    /** Orders per second, both measured from the start of the trial. */
     record Rates(double published, double handled) {}
 
     private final Contender contender;
@@ -45,10 +45,10 @@ final class Shop {
     }
 
     /**
-     * Publishes all orders in a few transactions that commit together, so that no contender can work ahead.
+     * Publishes all orders in a few transactions that commit together, so that no contender gets a head start.
      *
-     * @param keyOfOrder gets the id
-     * @return orders per second, from those commits to the last commit of the handler
+     * @param keyOfOrder maps an order id to its key
+     * @return orders per second, measured from those commits to the handler's last commit
      */
     double handleBacklog(Handler handler, int orders, LongUnaryOperator keyOfOrder)
             throws InterruptedException, ExecutionException {
@@ -70,7 +70,7 @@ final class Shop {
         return perSecond((long) share * publishers, shipping.await(lastId.get()).latestCommit() - start.get());
     }
 
-    /** Publishes each order in its own transaction, without a pause. */
+    /** Publishes each order in its own transaction, without pausing. */
     Rates publishAndHandle(Handler handler, int orders) throws InterruptedException, ExecutionException {
         shipping.use(handler);
         AtomicInteger left = new AtomicInteger(orders);
@@ -85,19 +85,22 @@ final class Shop {
         return new Rates(perSecond(orders, published - start), perSecond(orders, handled - start));
     }
 
-    /** {@return the nanoseconds from the begin of one order's commit to the call of its handler} */
+    /** {@return the nanoseconds from the start of one order's commit to the call of its handler} */
     long latency() throws InterruptedException {
         shipping.use(Handler.INSERT);
         long commit = sell();
         return shipping.await(lastId.get()).latestCall() - commit;
     }
 
-    /** Waits until the contender has cleaned up, which would slow the next one down. Then checks the shipments. */
+    /**
+     * Waits for the contender to finish its cleanup, which would otherwise slow down the next contender, and then
+     * verifies the shipments.
+     */
     void verify() throws InterruptedException {
         Patience.until(() -> !contender.hasRows(), "the rows of handled messages are deleted");
         long shipments = shipping.countShipments();
         if (shipments != lastId.get()) {
-            throw new IllegalStateException(lastId + " orders must be shipped, but " + shipments + " are.");
+            throw new IllegalStateException(lastId + " orders must be shipped, but found " + shipments + " shipments.");
         }
     }
 
@@ -105,7 +108,7 @@ final class Shop {
         return orders * 1e9 / nanos;
     }
 
-    /** {@return when the commit began} */
+    /** {@return the time at which the commit began} */
     private long sell() {
         return Objects.requireNonNull(transaction.execute(status -> {
             long id = lastId.incrementAndGet();

@@ -1,4 +1,4 @@
-/** Listeners that run once for the application, beside their peers. Begin reading at {@code ListenersSuite}. */
+/** Compares once-per-application listeners with other libraries. The entry point is {@code ListenersSuite}. */
 @NullMarked
 package io.coordination.benchmarks.listeners;
 
